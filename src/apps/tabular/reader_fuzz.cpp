@@ -5,6 +5,7 @@
 #include "apps/tabular/csv_parser.hpp"
 #include "apps/tabular/csv_writer.hpp"
 #include "apps/tabular/test_workbook.hpp"
+#include "apps/tabular/zip_archive.hpp"
 #include "base/fuzz_target.hpp"
 #include "base/temporary_folder.hpp"
 
@@ -46,6 +47,18 @@ void check_reader(std::string_view content) {
   check_two_passes(path, {.widths = {1, 3, 8}});  // Fixed-width text is never detected.
 }
 
+void check_archive(std::string_view content) {
+  static const TemporaryFolder directory("zip-fuzz");
+  const std::string path = directory.path() / "archive", member = directory.path() / "member";
+  std::ofstream(path, std::ios::binary) << content;
+  auto archive = ZipArchive::open(path, "archive").value_or(std::nullopt);
+  if (!archive) return;
+  for (std::size_t index = 0; index < archive->members().size(); ++index) {
+    CHECK(is_utf8(archive->members()[index]));
+    if (const auto extracted = archive->extract(index, member); !extracted) CHECK(is_utf8(extracted.error().text));
+  }
+}
+
 void check_csv_round_trip(std::string_view text) {
   std::string field;
   append_csv_text(field, text);
@@ -63,3 +76,5 @@ FUZZ_TARGET(tabular_file, .per_byte = 256, .fixed = 64u << 20) {
   hanse::tabular::check_reader(hanse::as_text(input));
   hanse::tabular::check_csv_round_trip(hanse::as_text(input));
 }
+
+FUZZ_TARGET(zip_archive, .per_byte = 256, .fixed = 4u << 20) { hanse::tabular::check_archive(hanse::as_text(input)); }

@@ -4,6 +4,7 @@
 
 #include <algorithm>
 #include <array>
+#include <cmath>
 
 #include "base/hex.hpp"
 #include "computing/tracing/names.hpp"
@@ -37,12 +38,13 @@ Answer bytes(ScriptView& view, Bytes value) {
 }
 
 double number_in(Arguments arguments, std::size_t place) {
-  return place < arguments.size() ? arguments[place].number : 0;
+  return place < arguments.size() && !std::isnan(arguments[place].number) ? arguments[place].number : 0;
 }
-// script_objects.cpp has already padded the argument to the right size.
+// script_objects.cpp pads the argument to the right size, unless the script has replaced Uint8Array.
 template <class Fixed>
 Fixed fixed_in(Arguments arguments, std::size_t place) {
-  return place < arguments.size() ? Fixed::of(arguments[place].bytes) : Fixed{};
+  const BytesView given = place < arguments.size() ? arguments[place].bytes : BytesView();
+  return given.size() == Fixed::kSize ? Fixed::of(given) : Fixed{};
 }
 
 // Decodes up to the first character that is not a hex digit, as geth does.
@@ -149,7 +151,7 @@ constexpr Function kFunctions[] = {
     {"exists", [](ScriptView& view, Arguments all) { const Account* at = account_in(view, all); return number(at != nullptr && !at->is_empty()); }},
 
     {"opcode", [](ScriptView& view, Arguments) { return number(shown_instruction(view).opcode); }},
-    {"opcodeName", [](ScriptView& view, Arguments all) { return text(view, opcode_name(static_cast<std::uint8_t>(number_in(all, 0)))); }},
+    {"opcodeName", [](ScriptView& view, Arguments all) { return text(view, opcode_name(static_cast<std::uint8_t>(std::clamp(number_in(all, 0), 0.0, 255.0)))); }},
     {"pc", [](ScriptView& view, Arguments) { return number(shown_instruction(view).pc); }},
     {"gas", [](ScriptView& view, Arguments) { return number(shown_instruction(view).gas); }},
     {"cost", [](ScriptView& view, Arguments) { return number(view.cost); }},

@@ -5,6 +5,7 @@
 #include "base/fuzz_target.hpp"
 #include "computing/tracing/access_list.hpp"
 #include "computing/tracing/console.hpp"
+#include "computing/tracing/script_host.hpp"
 #include "computing/tracing/tracers.hpp"
 #include "computing/tracing/transfers.hpp"
 #include "storage/state/map_state.hpp"
@@ -76,6 +77,30 @@ FUZZ_TARGET(evm_trace, .per_byte = 1024, .fixed = 64U << 20) {
   CHECK(traced == gas_used);
   const std::string trace = json.take();
   CHECK(nlohmann::json::accept(trace));
+}
+
+// A JavaScript tracer can replace the globals that check its arguments, so a host function may receive anything. The
+// input is three numbers, and then bytes, which are passed with each number.
+FUZZ_TARGET(script_host, .per_byte = 64, .fixed = 4U << 20) {
+  std::array<javascript::Value, 3> arguments;
+  if (input.size() < arguments.size() * sizeof(double)) return;
+  for (std::size_t i = 0; i < arguments.size(); ++i) {
+    std::memcpy(&arguments[i].number, &input[i * sizeof(double)], sizeof(double));
+    arguments[i].bytes = input.subspan(arguments.size() * sizeof(double));
+  }
+  state::MapState accounts;
+  accounts.put_code(Suite::standard, Address{{2}}, input, 50);
+  state::CodeCache codes(vm::analyse_code, 1 << 16);
+  state::Journal journal(Suite::standard, accounts, codes);
+  journal.begin_transaction();
+  const std::array stack{U256(1), U256(2)};
+  const vm::Instruction next{.stack = stack, .memory = input};
+  const port::TraceOptions options;
+  const RunPlace place{};
+  ScriptView view{.options = options, .place = place, .journal = &journal, .next = &next};
+  for (std::size_t function = 0; function < script_functions().size(); ++function)
+    for (std::size_t count = 0; count <= arguments.size(); ++count)
+      static_cast<void>(answer_script(view, function, std::span(arguments).first(count)));
 }
 
 }  // namespace
