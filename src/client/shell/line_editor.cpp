@@ -25,6 +25,7 @@ struct Libedit : SharedLibrary {
   SHARED_FUNCTION(el_end);
   SHARED_FUNCTION(el_get);
   SHARED_FUNCTION(el_set);
+  SHARED_FUNCTION(el_wset);
   SHARED_FUNCTION(el_gets);
   SHARED_FUNCTION(el_line);
   SHARED_FUNCTION(el_insertstr);
@@ -96,7 +97,8 @@ Result<std::unique_ptr<LineEditor>> LineEditor::open(std::string history_file, C
   library.el_set(impl->editor, EL_EDITOR, "emacs");
   library.el_set(impl->editor, EL_SIGNAL, 1);
   library.el_set(impl->editor, EL_HIST, library.history, impl->history);
-  library.el_set(impl->editor, EL_ADDFN, "complete", "Complete a word", &Impl::complete_word);
+  // el_set() would leak copies of both strings.
+  library.el_wset(impl->editor, EL_ADDFN, L"complete", L"Complete a word", &Impl::complete_word);
   for (const auto& [key, function] :
        {std::pair("^I", "complete"), {"^R", "em-inc-search-prev"}, {"^W", "ed-delete-prev-word"}})
     library.el_set(impl->editor, EL_BIND, key, function, nullptr);
