@@ -3,14 +3,15 @@
 // Logins by LDAP and OIDC through the API: roles, rejected logins, faulty settings and providers that hang.
 import assert from 'node:assert/strict';
 import { once } from 'node:events';
-import { mkdirSync, rmSync } from 'node:fs';
+import { mkdirSync, readFileSync, rmSync } from 'node:fs';
 import { connect } from 'node:net';
 import { join } from 'node:path';
+import { createServer } from 'node:tls';
 import { accounts, transfer, until } from '../../e2e/harness/chain.mjs';
 import { api, ask, saved } from '../nodes.mjs';
 import { send } from './oidc.mjs';
 import { startSilentServer } from './setup.mjs';
-import { dnOf, GROUPS, ldapPassword } from './slapd.mjs';
+import { dnOf, GROUPS, ldapPassword, SERVICE_DN } from './slapd.mjs';
 
 export const ROOT = { name: 'root', password: 'the local password' };
 /** Every session token that the node has returned. */
@@ -183,6 +184,16 @@ export async function misconfiguredProviders(world) {
   assert.doesNotMatch(slapd.log().slice(logged), / BIND /);
   assertRejected(await post(world.url, 'login-oidc-start', {}), 503, /Example Bank SSO is unavailable/);
   assert.match(world.nodeLog(), /Example Bank SSO is unavailable: .*certificate/);
+
+  let received = '';
+  const outdated = createServer({ cert: readFileSync(tls.certificate), key: readFileSync(tls.key), minVersion: 'TLSv1', maxVersion: 'TLSv1.1', ciphers: 'DEFAULT@SECLEVEL=0' },
+    socket => socket.on('data', data => { received += data; }).on('error', () => {})).listen(0, '127.0.0.1').unref();
+  await once(outdated, 'listening');
+  await reconfigure({ ldap: { url: `ldaps://127.0.0.1:${/** @type {import('node:net').AddressInfo} */ (outdated.address()).port}` } });
+  assertRejected(await byLdap(world, 'ada'), 503, /unavailable/);
+  outdated.close();
+  assert.match(world.nodeLog(), /the server chose 'TLS1.1'/);
+  assert(!received.includes(SERVICE_DN), 'the node bound over TLS 1.1');
 
   const wrong = saved('wrong.secret', 'a wrong password');
   await reconfigure({ ldap: { bind_password_file: wrong }, oidc: { client_secret_file: wrong } });

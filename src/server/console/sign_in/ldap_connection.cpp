@@ -91,6 +91,7 @@ struct LdapConnection::Impl {
   std::string text_option(int option) const;
   std::unexpected<Error> failure(Code code, std::string_view step, int result) const;
   Result<void> connect(const std::stop_token& stop);
+  Result<void> check_tls_version() const;
   Result<void> start_tls(const std::string& ca_file) const;
   LdapEntry read_entry(LDAPMessage* message, const std::vector<std::string>& attributes) const;
 
@@ -154,6 +155,13 @@ Result<void> LdapConnection::Impl::connect(const std::stop_token& stop) {
   return {};
 }
 
+// libldap's GnuTLS backend ignores the minimum version, and leaks 8 KiB per connection if it is given a cipher list.
+Result<void> LdapConnection::Impl::check_tls_version() const {
+  const std::string version = text_option(LDAP_OPT_X_TLS_VERSION);  // "TLS1.2" in GnuTLS, and "TLSv1.2" in OpenSSL
+  if (version.ends_with("1.2") || version.ends_with("1.3")) return {};
+  return fail(Code::bad_certificate, "{}: the server chose '{}'; enable TLS 1.2 or 1.3 on it", server.address, version);
+}
+
 // A context of its own keeps ldap.conf and the LDAPTLS_ variables from weakening the verification.
 Result<void> LdapConnection::Impl::start_tls(const std::string& ca_file) const {
   const int required = LDAP_OPT_X_TLS_HARD, version_min = LDAP_OPT_X_TLS_PROTOCOL_TLS1_2, is_server = 0;
@@ -161,13 +169,11 @@ Result<void> LdapConnection::Impl::start_tls(const std::string& ca_file) const {
   TRY(set(LDAP_OPT_X_TLS_REQUIRE_CERT, &required));
   TRY(set(LDAP_OPT_X_TLS_CACERTFILE, trusted.c_str()));
   TRY(set(LDAP_OPT_X_TLS_PROTOCOL_MIN, &version_min));
-  if (text_option(LDAP_OPT_X_TLS_PACKAGE) == "GnuTLS")  // This backend ignores the minimum version.
-    TRY(set(LDAP_OPT_X_TLS_CIPHER_SUITE, "NORMAL:-VERS-TLS1.0:-VERS-TLS1.1"));
   if (!set(LDAP_OPT_X_TLS_NEWCTX, &is_server))
     return fail(Code::bad_certificate, "cannot load CAs from '{}'; check [ldap] ca", trusted);
   const int result = server.security == LdapSecurity::ldaps ? library.ldap_install_tls(handle)
                                                             : library.ldap_start_tls_s(handle, nullptr, nullptr);
-  if (result == LDAP_SUCCESS) return {};
+  if (result == LDAP_SUCCESS) return check_tls_version();
   Error error = failure(Code::bad_certificate, "the TLS handshake failed", result).error();
   if (error.code == Code::bad_certificate && result == LDAP_CONNECT_ERROR)
     error.text += "; check that the server's certificate is valid, names this host and is issued by [ldap] ca";
