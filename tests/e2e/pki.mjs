@@ -165,7 +165,8 @@ async function privateGroup() {
   assert.doesNotMatch(read('invitation'), /group0/);
 
   run(`site split a/node0 --rpcs 1 --gateways 1 --site-port ${base + 48}`);
-  run(`site add standby a/node0 --etcd ${etcd.address} --site-port ${base + 72}`);
+  // Otherwise the primary would apply the edits below before the commands can warn of them.
+  run(`site add standby a/node0 --etcd ${etcd.address} --site-port ${base + 72} --no-sync-config`);
   ['a', 'b'].forEach(start);
   await hasPeers('b', 'trade', 1);
   await until('the standby takes over', 60_000, () => run('site switch a/node0'));
