@@ -12,6 +12,7 @@ import { readFileSync, readdirSync, readlinkSync, renameSync, rmSync, writeFileS
 import { createRequire } from 'node:module';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
+import { isSanitized, skip } from './harness/runner.mjs';
 const { Client, accept, accounts, assert, hanse, now, option, root, rpc, sleep, until } = await import('./harness/chain.mjs');
 
 const Socket = createRequire(join(root, 'tests/demo/package.json'))('ws');
@@ -108,7 +109,8 @@ async function cycle() {
   assert(!/group="g\d/.test(metrics) && budgetIn(metrics) === budget, 'the metrics show a removed group');
   assert(after.threads === before.threads && most.files > 0 && after.files === 0, 'threads or files stay');
   const group0Mib = [...metrics.matchAll(/^hanse_memory_bytes\{.*\} (.*)$/gm)].reduce((sum, line) => sum + line[1] / 2 ** 20, 0);
-  assert(after.mib - before.mib - group0Mib < (most.mib - before.mib) / 2, `memory stays, beside ${group0Mib} MiB of group0`);
+  if (isSanitized) skip('the memory of removed groups', 'a sanitizer keeps freed memory, and reports leaks itself');
+  else assert(after.mib - before.mib - group0Mib < (most.mib - before.mib) / 2, `memory stays, beside ${group0Mib} MiB of group0`);
   session.socket.close();
 }
 

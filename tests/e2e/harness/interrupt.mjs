@@ -25,7 +25,8 @@ export async function runInterrupted(args, syscall, count, { program = hanse, ..
   const output = openSync(join(scratch, 'output'), 'w');
   try {
     const tracing = ['-o', join(scratch, 'trace'), '-e', `trace=${calls}`, '-e', `inject=${calls}:signal=KILL:when=${count}`];
-    const child = spawn('strace', [...tracing, program, ...args], { ...spawnOptions, stdio: ['ignore', output, output] });
+    const withoutLeakCheck = ['-E', 'LSAN_OPTIONS=detect_leaks=0'];   // LeakSanitizer does not work under ptrace.
+    const child = spawn('strace', [...tracing, ...withoutLeakCheck, program, ...args], { ...spawnOptions, stdio: ['ignore', output, output] });
     const status = await new Promise((resolve, reject) => child.once('exit', resolve).once('error', reject));
     const read = name => readFileSync(join(scratch, name), 'utf8');
     return { killed: read('trace').includes('+++ killed by SIGKILL'), status, output: read('output') };

@@ -7,6 +7,9 @@ import { test } from 'node:test';
 import { setImmediate } from 'node:timers/promises';
 import { inspect } from 'node:util';
 
+// True under tools/sanitized.
+export const isSanitized = 'ASAN_OPTIONS' in process.env;
+
 const kSkippedExitCode = 77;
 const kSummaryLinesMax = 12;
 /** @type {string[]} */
