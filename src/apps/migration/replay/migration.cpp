@@ -216,7 +216,8 @@ Result<std::unique_ptr<Migration>> Migration::open(const std::string& directory)
     return fail(Code::not_found, "{} is not a migration directory. Create it with `hanse migrate ethereum init`",
                 directory);
   GenesisFile genesis = TRY(parse_genesis_file(TRY(read_small_file(path)), path));
-  return std::unique_ptr<Migration>(new Migration(TRY(Impl::open(directory, std::move(genesis.config)))));
+  auto impl = TRY(Impl::open(directory, std::move(genesis.config)));
+  return std::unique_ptr<Migration>(new Migration(std::move(impl)));
 }
 
 Result<ImportResult> Migration::import(BlockSource& source, const ImportOptions& options) {
