@@ -106,12 +106,13 @@ void Machine::schedule_turn(const std::shared_ptr<Turns>& turns, TimeUs delay) {
   if (turns->due >= 0 && turns->due <= due) return;
   turns->due = due;
   schedule_.after(delay, [this, weak = std::weak_ptr<Turns>(turns), appointment = ++turns->appointment] {
-    if (const auto at_hand = weak.lock()) take_turn(at_hand, appointment);
+    // A stopped strand can outlive its machine.
+    if (const auto at_hand = weak.lock(); at_hand && !at_hand->stopped) take_turn(at_hand, appointment);
   });
 }
 
 void Machine::take_turn(const std::shared_ptr<Turns>& turns, std::uint64_t appointment) {
-  if (!on_ || turns->stopped || appointment != turns->appointment) return;
+  if (!on_ || appointment != turns->appointment) return;
   turns->due = -1;
   if (const TimeUs rest = rest_of_pause(); rest > 0) return schedule_turn(turns, rest);
   schedule_.mix(static_cast<std::uint64_t>(turns->kind));
