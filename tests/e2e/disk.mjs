@@ -72,7 +72,7 @@ async function fullDisk(chain) {
   rmSync(ballast);
   const freed = now();
   await level(chain, every);
-  assert((await health(chain, 3)).status === 200, 'not well again');
+  await until('/healthz, which is updated twice a second, succeeds', 5_000, async () => (await health(chain, 3)).status === 200);
   assert(chain.status()[3].pid === pid, 'it was restarted');
   console.log(`full disk: the others went on; level again ${(now() - freed).toFixed(0)} ms after there was room, same process`);
 }
