@@ -299,8 +299,8 @@ rocksdb::Options options_with(rocksdb::Env& env, const std::shared_ptr<Diagnosis
   options.paranoid_checks = true;
   options.wal_recovery_mode = rocksdb::WALRecoveryMode::kTolerateCorruptedTailRecords;
   options.db_write_buffer_size = most.write_buffer_bytes / 4 * 3;  // the rest takes rows while tables are written
-  // No family may reach its own limit first. If RocksDB 7.8 then fails to create the next log, it leaks references to
-  // the other families, and aborts when the database is closed (fixed by its pull request 12176).
+  // The shared limit must trigger every flush. If one family's limit does and the next log cannot be created, RocksDB
+  // 7.8 leaks references to the other families, and aborts when the database is closed (RocksDB pull request 12176).
   options.write_buffer_size = most.write_buffer_bytes;
   options.max_write_buffer_number = kWriteBuffers;
   options.arena_block_size = kArenaBlockBytes;

@@ -41,7 +41,8 @@ void TikvStore::run() {
   pthread_setname_np(pthread_self(), "tikv-flush");
   while (wait_for_work()) {
     Result<void> done = away() || flushed_ == sequence_ ? check_marks() : Result<void>();  // Or else flush() does.
-    if (done && flushed_ == sequence_) std::ignore = put_heartbeat(client_);  // A full cluster can still be read.
+    // A full cluster rejects the heartbeat, but must still serve reads.
+    if (done && flushed_ == sequence_) std::ignore = put_heartbeat(client_);
     if (done) done = flush();
     if (done) done = trim_journal();
     if (done) done = sweep();
