@@ -34,7 +34,7 @@ struct Node {
 
   bool open() {
     store.reset();
-    auto opened = open_test_store(env, cipher, kLittle);
+    auto opened = open_test_store(env, cipher, memory);
     if (!opened) {
       error = opened.error();
       return false;
@@ -74,6 +74,7 @@ struct Node {
   FailingEnv& env;
   std::unique_ptr<KvStore> store;
   std::uint32_t synced = 0;
+  StoreMemory memory = kLittle;
   TestCipher cipher;
   Error error;
 };
@@ -125,6 +126,26 @@ void ARefusedOperation::refuse_each(TestCipher cipher) {
   }
   EXPECT_GT(operation, 150u);
   std::printf("%llu boundaries\n", static_cast<unsigned long long>(operation - 1));
+}
+
+// See write_buffer_size in open_rocksdb.cpp.
+TEST_P(ARefusedOperation, EndsNoProcessWhenOneFamilyFillsTheWriteBuffer) {
+  for (std::uint64_t operation = 1; operation <= 16; ++operation) {
+    SCOPED_TRACE(operation);
+    const auto disk = std::make_shared<FailingDisk>();
+    FailingEnv env(disk);
+    Node node(*disk, env);
+    node.memory.write_buffer_bytes = 8u << 20;
+    ASSERT_TRUE(node.open());
+    disk->refuse_at(disk->operations() + operation, refusal());
+    for (std::uint32_t number = 0; number < kBatches && !node.store->broken(); ++number) {
+      WriteBatch batch;
+      for (const std::uint8_t tag : kTags) put(batch, tag, number, tag == kTags[0] ? 400'000 : 10);
+      if (node.store->write(batch, false)) env.run_own_work();
+    }
+    EXPECT_TRUE(node.store->broken());
+    ASSERT_TRUE(node.open()) << node.error.text;
+  }
 }
 
 // Batch n has a durable row n, and losable rows n in two families. Only every third batch is large enough for a flush.
