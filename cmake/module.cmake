@@ -87,6 +87,8 @@ function(add_module path)
     add_executable(${name}_test ${arg_TESTS})
     compile_as(${name}_test ${arg_TEST_LEVEL} ${arg_TEST_HEADER} TESTS)
     target_link_libraries(${name}_test PRIVATE ${tested} source_dir GTest::gtest_main)
+    # The linker keeps the first copy of a template, and RocksDB would otherwise call a test's unoptimised std::string.
+    target_link_options(${name}_test PRIVATE $<TARGET_OBJECTS:shared_templates>)
     if(arg_FUZZERS)
       target_link_libraries(${name}_test PRIVATE replay_corpus)
     endif()
