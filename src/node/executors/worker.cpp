@@ -3,21 +3,19 @@
 #include "node/executors/worker.hpp"
 
 #include <pthread.h>
-#include <sys/resource.h>
-#include <unistd.h>
 
 #include <condition_variable>
 #include <thread>
 
 #include "computing/executor/parallel_proofs.hpp"
 #include "node/executors/run_job.hpp"
+#include "node/runtime/thread_priority.hpp"
 
 namespace hanse::node::executors {
 namespace {
 
 constexpr std::size_t kWaitingPerThread = 16;
 constexpr std::size_t kGroupsMax = 256;
-constexpr int kQueryNice = 8;  // as the node's client jobs
 
 std::unexpected<Error> cancelled() { return fail(Code::refused, "the job was cancelled"); }
 
@@ -75,10 +73,7 @@ class Worker::Pool {
  private:
   void run(JobKind kind) {
     pthread_setname_np(pthread_self(), kJobKinds.at(static_cast<std::size_t>(kind)));
-    if (kind == JobKind::query) {
-      const auto self = static_cast<id_t>(gettid());
-      setpriority(PRIO_PROCESS, self, getpriority(PRIO_PROCESS, self) + kQueryNice);
-    }
+    if (kind == JobKind::query) lower_thread_priority(Niceness::client_jobs);
     for (;;) {
       std::unique_lock lock(mutex_);
       changed_.wait(lock, [this] { return is_stopping_ || !waiting_.empty(); });

@@ -3,15 +3,10 @@
 #include "node/runtime/client_jobs.hpp"
 
 #include <pthread.h>
-#include <sys/resource.h>
-#include <unistd.h>
+
+#include "node/runtime/thread_priority.hpp"
 
 namespace hanse::node {
-namespace {
-
-constexpr int kNice = 8;   // behind admission, which is behind consensus
-
-}  // namespace
 
 ClientJobs::ClientJobs(std::size_t thread_count) {
   for (std::size_t i = 0; i < thread_count; ++i) threads_.emplace_back([this] { run(); });
@@ -47,7 +42,7 @@ void ClientJobs::wait() {
 
 void ClientJobs::run() {
   pthread_setname_np(pthread_self(), "client jobs");
-  setpriority(PRIO_PROCESS, static_cast<id_t>(gettid()), kNice);
+  lower_thread_priority(Niceness::client_jobs);
   std::unique_lock lock(mutex_);
   for (;;) {
     changed_.wait(lock, [this] { return stopping_ || !waiting_.empty(); });

@@ -3,8 +3,6 @@
 #include "node/runtime/threads.hpp"
 
 #include <pthread.h>
-#include <sys/resource.h>
-#include <unistd.h>
 
 #include <condition_variable>
 #include <mutex>
@@ -16,17 +14,13 @@
 #include "base/cores.hpp"
 #include "node/runtime/client_jobs.hpp"
 #include "node/runtime/strand_load.hpp"
+#include "node/runtime/thread_priority.hpp"
 
 namespace hanse::node {
 namespace {
 
 using std::chrono::duration_cast;
 using std::chrono::milliseconds;
-
-// Bulk work yields to the threads that carry a block from proposal to decision: without it, a flood of new transactions
-// holds up every hop of consensus until its timer fires, and the view change costs more than the flood. The calling
-// thread gets less than half of the share that others get when all want the processor.
-void yield_to_consensus() { setpriority(PRIO_PROCESS, static_cast<id_t>(gettid()), 4); }
 
 const char* name_of(StrandKind kind) {  // as `top -H` shows it
   constexpr std::array kNames{"group", "writer", "execution", "admission", "incoming", "sync", "snapshot", "failover"};
@@ -129,7 +123,7 @@ class ThreadStrand final : public Strand {
         turns_(std::make_shared<Turns>(std::move(turn))),
         thread_([kind, turns = turns_] {
           pthread_setname_np(pthread_self(), name_of(kind));
-          if (kind == StrandKind::admission) yield_to_consensus();
+          if (kind == StrandKind::admission) lower_thread_priority(Niceness::bulk_work);
           turns->run(kind != StrandKind::admission);
         }) {}
   ~ThreadStrand() override { stop(); }
@@ -152,7 +146,7 @@ class ThreadStrand final : public Strand {
 
 void start_worker() {
   pthread_setname_np(pthread_self(), "work");
-  yield_to_consensus();
+  lower_thread_priority(Niceness::bulk_work);
 }
 
 class PoolJobs final : public Jobs {

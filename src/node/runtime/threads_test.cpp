@@ -4,6 +4,7 @@
 #include "node/runtime/threads.hpp"
 
 #include <gtest/gtest.h>
+#include <sys/resource.h>
 
 #include <atomic>
 #include <future>
@@ -184,6 +185,19 @@ TEST(ClientJobs, EndWithWhatHasBegun) {
   EXPECT_EQ(ran, 1);
   clients.post([&] { ++ran; });                        // reads go on afterwards
   while (ran == 1) std::this_thread::yield();
+}
+
+TEST(ClientJobs, YieldEvenInAProcessWithALowPriority) {
+  const auto exit_with_nice_of_a_job = [](int of_process) {
+    setpriority(PRIO_PROCESS, 0, of_process);
+    ClientJobs clients(1);
+    std::promise<int> nice;
+    auto result = nice.get_future();
+    clients.post([&] { nice.set_value(getpriority(PRIO_PROCESS, 0)); });  // On Linux, that of the calling thread.
+    std::_Exit(result.get());
+  };
+  const int of_process = std::max(getpriority(PRIO_PROCESS, 0), 10);
+  EXPECT_EXIT(exit_with_nice_of_a_job(of_process), testing::ExitedWithCode(std::min(of_process + 8, 19)), "");
 }
 
 TEST(Strand, HasAnotherTurnWhenItsTimeCame) {
