@@ -119,7 +119,7 @@ async function growing(chain) {
   await allReady(Object.values(all));
   await until('nothing is wrong', 60_000, () => site('status', folder));
 
-  editFile(join(folder, 'config.ini'), setKey('view_timeout_ms', 700));
+  editFile(join(folder, 'config.ini'), text => setKey('view_timeout_ms', 700)(text).replace('[failover]\n', '$&sync_config = no\n'));
   assert(/differ from the node's: config.ini/.test(said('site', 'status', folder)), 'the standby has old files, and nobody says so');
   await site('sync', folder);
   await until('nothing is wrong', 60_000, () => site('status', folder));
@@ -244,6 +244,8 @@ async function mistakes(chain) {
   await stop();
   chain.run('site', 'promote', standby0.folder, '--votes');
   wipe(node);
+  await chain.jsonLater('chain', 'start', standby0.folder);   // An empty node that started first would cancel the promotion.
+  await until('the promoted standby leads', 60_000, () => metric(standby0, 'hanse_failover_primary'));
   await leadsAfterStart(standby0);
 
   editFile(join(standby0.folder, 'config.ini'), text => setKey('deny', 'ab'.repeat(64))(text).replace('[failover]\n', '$&sync_config = no\n'));
