@@ -8,9 +8,11 @@
 //   --sinks sqlite,kafka     default: sqlite, postgres, mariadb, kafka, parquet, csv and webhook
 //   --mysql                  the sink mariadb runs MySQL's server instead
 //   --kafka-scram            the sink kafka connects with TLS and SCRAM, through a newer librdkafka
+import { spawnSync } from 'node:child_process';
 import { readdirSync } from 'node:fs';
 import { Context, kSinkNames } from './export/context.mjs';
-import { assert, option, selectStages } from './harness/chain.mjs';
+import { assert, hanse, option, selectStages } from './harness/chain.mjs';
+import { skip } from './harness/runner.mjs';
 
 function selection(name, known) {
   const selected = option(name, known.join(',')).split(',');
@@ -18,9 +20,16 @@ function selection(name, known) {
   return selected;
 }
 
+function runnable(sinks) {
+  const { stderr } = spawnSync(hanse, ['--version'], { encoding: 'utf8', env: { ...process.env, TSAN_OPTIONS: 'help=1' } });
+  if (!sinks.includes('kafka') || !stderr.includes('ThreadSanitizer')) return sinks;
+  skip('the Kafka sink', "TSan's runtime crashes in the C11 threads that librdkafka starts");
+  return sinks.filter(name => name !== 'kafka');
+}
+
 const files = readdirSync(new URL('export', import.meta.url));
 const stages = selectStages(selection('stages', files.flatMap(file => file.match(/^.+(?=-stage\.mjs$)/) ?? []).sort()));
-const context = new Context(selection('sinks', kSinkNames));
+const context = new Context(runnable(selection('sinks', kSinkNames)));
 try {
   for (const name of stages) {
     const stage = await import(`./export/${name}-stage.mjs`);
