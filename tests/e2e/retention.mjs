@@ -124,12 +124,14 @@ async function pruneWithStandby(chain) {
   // Resolves to the first block that the primary stores.
   const prunePast = async block => {
     await until('a process leads', 60_000, findPrimary);
-    const primary = findPrimary(), began = now();
-    await until(`${primary.name} prunes block ${block}`, 120_000, async () => {
-      assert(await readMetric(primary, 'first_block') > block, (await pageOf(primary, 'problems')).text);
+    const began = now();
+    let primary, first;
+    await until(`the primary prunes block ${block}`, 120_000, async () => {
+      primary = findPrimary(); // On a slow machine, the standby may take over meanwhile.
+      first = await readMetric(primary, 'first_block');
+      assert(first > block, (await pageOf(primary, 'problems')).text);
       return true;
     });
-    const first = await readMetric(primary, 'first_block');
     console.log(`${primary.name} stores the blocks from ${first} on, after ${Math.round(now() - began)} ms`);
     return first;
   };

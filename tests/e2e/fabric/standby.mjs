@@ -132,7 +132,8 @@ async function promoteOutdatedStandby(site) {
   chain.start();
   await until('the orderer has recovered from its lost votes', kWithinMs, () =>
     readFileSync(join(standby.dir, 'log/node.log'), 'utf8').split('\n').some(line => line.includes('mychannel') && line.includes('voting resumes')));
-  await until('the orderer votes again', kWithinMs, async () => await invoke() && (await standby.page('readyz?channel=mychannel')).ok);
+  await until('the channel commits again', kWithinMs, invoke);
+  await serves(standby, 'mychannel');
 }
 
 // Follows docs/operate/runbooks/fabric.md#restore-a-channel.
