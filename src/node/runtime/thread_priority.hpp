@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// Bulk work yields to the threads that carry a block from proposal to decision. Otherwise a flood of transactions delays
-// every step of consensus until its timer fires, and the view change costs more than the flood.
+// Bulk work yields to the threads that carry a block from proposal to decision. Otherwise a flood of transactions
+// delays every step of consensus until its timer fires, and the view change costs more than the flood.
 #pragma once
 
 #include <sys/resource.h>
