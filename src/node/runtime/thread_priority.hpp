@@ -7,10 +7,12 @@
 #include <sys/resource.h>
 #include <unistd.h>
 
+#include <cstdint>
+
 namespace hanse::node {
 
 // Added to the nice value of the process. Each step of four cuts a thread's share of a busy CPU by more than half.
-enum class Niceness : int { bulk_work = 4, client_jobs = 8 };
+enum class Niceness : std::uint8_t { bulk_work = 4, client_jobs = 8 };
 
 inline void lower_thread_priority(Niceness niceness) {
   const int of_process = getpriority(PRIO_PROCESS, static_cast<id_t>(getpid()));
