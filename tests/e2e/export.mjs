@@ -20,7 +20,7 @@ function selection(name, known) {
   return selected;
 }
 
-function runnable(sinks) {
+function withoutKafkaUnderTsan(sinks) {
   const { stderr } = spawnSync(hanse, ['--version'], { encoding: 'utf8', env: { ...process.env, TSAN_OPTIONS: 'help=1' } });
   if (!sinks.includes('kafka') || !stderr.includes('ThreadSanitizer')) return sinks;
   skip('the Kafka sink', "TSan's runtime crashes in the C11 threads that librdkafka starts");
@@ -29,7 +29,7 @@ function runnable(sinks) {
 
 const files = readdirSync(new URL('export', import.meta.url));
 const stages = selectStages(selection('stages', files.flatMap(file => file.match(/^.+(?=-stage\.mjs$)/) ?? []).sort()));
-const context = new Context(runnable(selection('sinks', kSinkNames)));
+const context = new Context(withoutKafkaUnderTsan(selection('sinks', kSinkNames)));
 try {
   for (const name of stages) {
     const stage = await import(`./export/${name}-stage.mjs`);

@@ -119,6 +119,7 @@ async function growing(chain) {
   await allReady(Object.values(all));
   await until('nothing is wrong', 60_000, () => site('status', folder));
 
+  // Without sync_config = no, the standby could receive the change before the status is read.
   editFile(join(folder, 'config.ini'), text => setKey('view_timeout_ms', 700)(text).replace('[failover]\n', '$&sync_config = no\n'));
   assert(/differ from the node's: config.ini/.test(said('site', 'status', folder)), 'the standby has old files, and nobody says so');
   await site('sync', folder);
