@@ -11,6 +11,7 @@ add_test(NAME tools/prove COMMAND ${Python3_EXECUTABLE} ${CMAKE_SOURCE_DIR}/tool
 add_test(NAME tools/compiler_cache COMMAND ${Python3_EXECUTABLE} ${CMAKE_SOURCE_DIR}/tools/compiler_cache_test)
 add_test(NAME tools/sanitized COMMAND ${CMAKE_SOURCE_DIR}/tools/sanitized_test)
 add_test(NAME tools/test_runner COMMAND node ${CMAKE_SOURCE_DIR}/tests/e2e/harness/runner_test.mjs)
+add_test(NAME tools/test_http COMMAND node ${CMAKE_SOURCE_DIR}/tests/e2e/harness/http_test.mjs)
 add_test(NAME tools/test_isolation COMMAND node ${CMAKE_SOURCE_DIR}/tests/e2e/harness/isolation_test.mjs)
 
 # Sanitizers bring their own allocator.

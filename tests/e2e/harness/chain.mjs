@@ -8,7 +8,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { promisify } from 'node:util';
-import { send } from './http.mjs';
+import { discardClosedConnections, send } from './http.mjs';
 import { requirePackages } from './npm.mjs';
 import { freePorts } from './ports.mjs';
 import { scenario } from './runner.mjs';
@@ -19,6 +19,11 @@ export const hanse = process.env.HANSE ?? join(root, 'build/release/hanse');
 const demo = join(root, 'tests/demo');
 requirePackages(demo);
 export const { ethers } = createRequire(join(demo, 'package.json'))('ethers');
+
+// ethers and fetch keep connections open too, and Chain restarts nodes synchronously.
+const onOpenConnection = request => (...args) => discardClosedConnections().then(() => request(...args));
+ethers.FetchRequest.registerGetUrl(onOpenConnection(ethers.FetchRequest.createGetUrlFunc()));
+globalThis.fetch = onOpenConnection(fetch);
 
 export const sleep = ms => new Promise(done => setTimeout(done, ms));
 export const now = () => performance.now();

@@ -7,6 +7,12 @@ import { setImmediate } from 'node:timers/promises';
 // Idle connections are closed before a server would close them.
 const agent = new Agent({ keepAlive: true, timeout: 4000 });
 
+// The caller may just have restarted a server synchronously. A full turn of the event loop discards closed connections.
+export async function discardClosedConnections() {
+  await setImmediate();
+  await setImmediate();
+}
+
 /**
  * Sends a GET request, or a POST request with a JSON body. Never retries. Rejects with a TimeoutError after `timeoutMs`.
  * @param {string} url
@@ -15,9 +21,7 @@ const agent = new Agent({ keepAlive: true, timeout: 4000 });
  * @returns {Promise<{ status: number, text: string }>}
  */
 export async function send(url, body, timeoutMs) {
-  // The caller may just have restarted the server synchronously. A full turn of the event loop discards closed connections.
-  await setImmediate();
-  await setImmediate();
+  await discardClosedConnections();
   const options = body === undefined ? { agent } : { agent, method: 'POST', headers: { 'content-type': 'application/json' } };
   let timer;
   return new Promise((resolve, reject) => {
