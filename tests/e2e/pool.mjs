@@ -39,7 +39,7 @@ async function decide(chain, ...change) {
 }
 
 async function stopNode(child) {
-  child.kill();
+  assert(child.kill(), `the node has already ended: ${child.signalCode ?? child.exitCode}`);
   await once(child, 'exit');
 }
 
