@@ -11,15 +11,19 @@ FUZZ_TARGET(fabric_ca_request, .per_byte = 512, .fixed = 16u << 20) {
   using namespace hanse::fabric::ca;
   auto lines = hanse::split(hanse::as_text(input), '\n');
   lines.resize(3);
-  TestAuthority ca({.allows_identity_removal = true, .allows_affiliation_removal = true, .pseudonyms_max = 10});
-  Exchange exchange{ca.signed_request(ca.admin, lines[0], lines[1], lines[2]), ca.now_s};
-  auto response = ca.authority.handle(exchange);
+  // Creating a CA costs far more than a request, so it is kept until a request changes it.
+  static std::optional<TestAuthority> ca;
+  if (!ca)
+    ca.emplace(Settings{.allows_identity_removal = true, .allows_affiliation_removal = true, .pseudonyms_max = 10});
+  Exchange exchange{ca->signed_request(ca->admin, lines[0], lines[1], lines[2]), ca->now_s};
+  auto response = ca->authority.handle(exchange);
   if (!response) {
     exchange.hash_password();
-    response = ca.authority.handle(exchange);
+    response = ca->authority.handle(exchange);
   }
   CHECK(response && Json::accept(response->body));
   CHECK(!response->body.contains(R"("message":"Internal error;)"));
+  if (lines[0] != "GET" && response->status < 300) ca.reset();
 }
 
 // What a client can send before it is authenticated, and the times of a query.

@@ -8,7 +8,8 @@
 FUZZ_TARGET(fabric_gossip, .per_byte = 4096, .fixed = 16U << 20) {
   using namespace hanse::fabric;
   static const TestNetwork network;
-  TestMembers peers(network);
+  static const ConfigPtr config = network.config();
+  TestMembers peers(network, config);
   const std::string payload(hanse::as_text(input));
   const GossipEnvelope envelope{payload, network.signers.at('b').sign({payload})};
   CHECK(!peers.membership.authenticate(envelope, "tls"));

@@ -8,7 +8,8 @@
 namespace hanse::fabric {
 
 struct TestMembers {
-  explicit TestMembers(const TestNetwork& network) : network(network) {
+  explicit TestMembers(const TestNetwork& network) : TestMembers(network, network.config()) {}
+  TestMembers(const TestNetwork& network, ConfigPtr parsed) : network(network), config(std::move(parsed)) {
     membership.update({{config, {1}}}, 0);
     for (const char name : {'A', 'b', 'c'}) membership.add(membership.authenticate(handshake(name), "tls").value());
   }
@@ -26,7 +27,7 @@ struct TestMembers {
   }
 
   const TestNetwork& network;
-  const ConfigPtr config = network.config();
+  const ConfigPtr config;
   SignatureCache cache;
   Membership membership{network.signers.at('a'), "a:1", 0, cache, "inside:1"};
 };
