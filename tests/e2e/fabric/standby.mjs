@@ -42,8 +42,8 @@ async function membersOf(site) {
   return (site.primary() === 'standby0' ? [site.standby, site.node] : [site.node, site.standby]).map(dir => new Process(dir));
 }
 
-const isServing = async (member, channel) => assert.equal((await member.page(`readyz?channel=${channel}`)).text.trim(), `ready: ${channel}`) ?? true;
-const serves = (member, channel) => until(`${member.dir} serves ${channel}`, kWithinMs, () => isServing(member, channel));
+const expectReady = async (member, channel) => assert.equal((await member.page(`readyz?channel=${channel}`)).text.trim(), `ready: ${channel}`) ?? true;
+const serves = (member, channel) => until(`${member.dir} serves ${channel}`, kWithinMs, () => expectReady(member, channel));
 
 async function failOverUnderLoad(site, network) {
   const writers = [0, 1].map(i => new Writer(network, i));
@@ -132,7 +132,7 @@ async function promoteOutdatedStandby(site) {
   chain.start();
   await until('the orderer has recovered from its lost votes', kWithinMs, () =>
     readFileSync(join(standby.dir, 'log/node.log'), 'utf8').split('\n').some(line => line.includes('mychannel') && line.includes('voting resumes')));
-  await until('the orderer is ready while transactions continue', kWithinMs, async () => await invoke() && isServing(standby, 'mychannel'));
+  await until('the orderer is ready while transactions continue', kWithinMs, async () => await invoke() && expectReady(standby, 'mychannel'));
 }
 
 // Follows docs/operate/runbooks/fabric.md#restore-a-channel.

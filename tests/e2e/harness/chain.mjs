@@ -21,9 +21,9 @@ requirePackages(demo);
 export const { ethers } = createRequire(join(demo, 'package.json'))('ethers');
 
 // ethers and fetch keep connections open too, and Chain restarts nodes synchronously.
-const onOpenConnection = request => (...args) => discardClosedConnections().then(() => request(...args));
-ethers.FetchRequest.registerGetUrl(onOpenConnection(ethers.FetchRequest.createGetUrlFunc()));
-globalThis.fetch = onOpenConnection(fetch);
+const withoutStaleConnections = request => (...args) => discardClosedConnections().then(() => request(...args));
+ethers.FetchRequest.registerGetUrl(withoutStaleConnections(ethers.FetchRequest.createGetUrlFunc()));
+globalThis.fetch = withoutStaleConnections(fetch);
 
 export const sleep = ms => new Promise(done => setTimeout(done, ms));
 export const now = () => performance.now();
