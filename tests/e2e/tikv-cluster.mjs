@@ -5,6 +5,7 @@
 //   --pd-server FILE --tikv-server FILE (or HANSE_PD_SERVER and HANSE_TIKV_SERVER): start three PD members and three stores
 //   --tikv HOST:PORT: use a running cluster instead, without injecting faults; some keys stay in it
 //   --stages faults,move,alone,members,removal,space   --keyspace DEFAULT: use API V2   --outage-ms 25000   --minutes 5
+//   --tls faults,move: the stages that use TLS, unless the cluster is already running
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { mkdtempSync, rmSync } from 'node:fs';
@@ -19,7 +20,7 @@ import { runStages } from './tikv/stages.mjs';
 const kSmallLevels = '[rocksdb.defaultcf]\nwrite-buffer-size = "4MB"\ntarget-file-size-base = "2MB"\nmax-bytes-for-level-base = "16MB"\n';
 
 async function space(directory) {
-  const cluster = await RealCluster.start(directory, kSmallLevels), sizes = [];
+  const cluster = await RealCluster.start(directory, { settings: kSmallLevels }), sizes = [];
   const sampler = setInterval(() => sizes.push(cluster.tableBytes()), 2000);
   try {
     const env = { ...process.env, HANSE_TIKV: cluster.address.split(',')[0], HANSE_TIKV_KEYSPACE: keyspace, HANSE_TIKV_SECONDS: String(60 * option('minutes', 5)) };
@@ -39,7 +40,7 @@ if (option('tikv', '')) {
   await runStages('move,alone,members,removal', () => ({ address: option('tikv', '') }));
 } else if (realPrograms.pd && realPrograms.tikv) {
   const stages = option('stages', 'faults,move,alone,members,removal,space');
-  await runStages(stages, directory => RealCluster.start(directory));
+  await runStages(stages, (directory, usesTls) => RealCluster.start(directory, { usesTls }));
   const directory = mkdtempSync(join(tmpdir(), 'hanse-'));
   if (stages.split(',').includes('space')) await scenario('tikv, space', () => space(directory));
   rmSync(directory, { recursive: true, force: true, maxRetries: 5 });

@@ -6,9 +6,12 @@ import { join } from 'node:path';
 import { accounts, assert, ethers, rpc, transfer, until } from '../harness/chain.mjs';
 import { keyspace } from '../harness/site/tikv.mjs';
 
+const kTlsOptions = ['--tikv-ca', '--tikv-certificate', '--tikv-key'];
+
 export const nodeFolder = (chain, i) => join(chain.dir, `node${i}`);
 export const journalOf = folder => join(folder, 'groups/group0/journal');
-export const clusterOptions = cluster => ['--tikv', cluster.address, ...(keyspace ? ['--tikv-keyspace', keyspace] : [])];
+export const clusterOptions = ({ address, tlsFiles = [] }) => ['--tikv', address, ...(keyspace ? ['--tikv-keyspace', keyspace] : []),
+  ...tlsFiles.flatMap((file, i) => [kTlsOptions[i], file])];
 export const moveToTikv = (chain, folder, cluster) => chain.jsonLater('storage', 'move', folder, '--to', 'tikv', ...clusterOptions(cluster));
 export const databasesOf = async (chain, folder) => (await chain.jsonLater('storage', 'status', folder)).groups[0].databases;
 export const prefixOf = async (chain, folder) => (await databasesOf(chain, folder)).find(one => one.current).prefix;

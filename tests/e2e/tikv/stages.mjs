@@ -17,14 +17,14 @@ const stages = {
   limits: [limits, { nodes: 1, form: 'pro' }],
 };
 
-// `clusterFor` returns the cluster for a stage. Clusters with a method kill() are ended after the stage.
+// `clusterFor(directory, usesTls)` returns the cluster for a stage. Clusters with a method kill() are ended after the stage.
 export async function runStages(defaults, clusterFor) {
   for (const name of option('stages', defaults).split(',').filter(one => one !== 'space')) {
     assert(stages[name], `there is no stage ${name}`);
     const [stage, options] = stages[name];
     await accept(`tikv, ${name}`, { form: 'air', ...options }, async chain => {
       const directory = join(chain.dir, '..');
-      chain.startedServers = { tikv: await clusterFor(directory) };
+      chain.startedServers = { tikv: await clusterFor(directory, option('tls', 'faults,move').split(',').includes(name)) };
       if (name === 'faults') chain.startedServers.etcd = await startEtcd(join(directory, 'etcd'));
       await stage(chain, chain.startedServers.tikv).finally(endStartedClients);
     });

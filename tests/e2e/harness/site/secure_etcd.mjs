@@ -1,30 +1,18 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
 // Three etcd members on loopback that require TLS, a client certificate and a login.
-import { execFileSync } from 'node:child_process';
-import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
-import { request } from 'node:https';
+import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { assert, freePorts, until } from '../chain.mjs';
+import { freePorts, until } from '../chain.mjs';
 import { Server, etcdProgram } from './servers.mjs';
+import { callServer, writeCertificates } from './tls.mjs';
 
 const base64 = text => Buffer.from(text).toString('base64');
-
-function writeCertificates(dir) {
-  const openssl = (...args) => execFileSync('openssl', args, { cwd: dir, stdio: 'pipe' });
-  const newKey = name => ['-newkey', 'ec', '-pkeyopt', 'ec_paramgen_curve:P-256', '-nodes', '-keyout', `${name}.key`];
-  for (const name of ['ca', 'other-ca']) openssl('req', '-x509', ...newKey(name), '-subj', `/CN=${name}`, '-days', '2', '-out', `${name}.crt`);
-  // The gateway dials its own member with the server's certificate, which therefore needs clientAuth too.
-  writeFileSync(join(dir, 'extensions'), 'subjectAltName=IP:127.0.0.1\nextendedKeyUsage=serverAuth,clientAuth\n');
-  for (const [name, subject, days] of [['server', '/CN=etcd', '1'], ['client', '/O=hanse', '1'], ['named', '/CN=hanse', '1'], ['expired', '/O=hanse', '-1']]) {
-    openssl('req', '-new', ...newKey(name), '-subj', subject, '-out', `${name}.csr`);
-    openssl('x509', '-req', '-in', `${name}.csr`, '-CA', 'ca.crt', '-CAkey', 'ca.key', '-CAcreateserial', '-days', days, '-extfile', 'extensions', '-out', `${name}.crt`);
-  }
-}
 
 export class SecureEtcd {
   /** @type {string} */ dir;
   /** @type {Server[]} */ members;
+  /** @type {string[]} */ tlsFiles;
   password = 'password of the etcd users';
   hasLogin = false;
 
@@ -32,7 +20,7 @@ export class SecureEtcd {
   static async start(dir) {
     const etcd = Object.assign(new SecureEtcd(), { dir });
     mkdirSync(dir, { recursive: true });
-    writeCertificates(dir);
+    etcd.tlsFiles = writeCertificates(dir);
     writeFileSync(etcd.file('password'), `${etcd.password}\n`);
     const port = await freePorts(22000, 6), peerUrl = i => `http://127.0.0.1:${port + 3 + i}`;
     etcd.members = [0, 1, 2].map(i => {
@@ -67,12 +55,7 @@ export class SecureEtcd {
   }
 
   async post(address, path, body, headers) {
-    const [ca, cert, key] = ['ca.crt', 'client.crt', 'client.key'].map(name => readFileSync(this.file(name)));
-    const options = { method: 'POST', headers, ca, cert, key, agent: false, signal: AbortSignal.timeout(10_000) };
-    const reply = await new Promise((done, fail) => request(`https://${address}/v3/${path}`, options, done).on('error', fail).end(JSON.stringify(body)));
-    const text = Buffer.concat(await reply.toArray()).toString();
-    assert(reply.statusCode === 200, `${path}: ${text}`);
-    return JSON.parse(text);
+    return JSON.parse(await callServer(`https://${address}/v3/${path}`, this.tlsFiles, body, headers));
   }
 
   // Returns the member that is etcd's leader, and its ID.

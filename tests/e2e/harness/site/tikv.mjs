@@ -8,6 +8,7 @@ import { dirname, join } from 'node:path';
 import { createInterface } from 'node:readline';
 import { assert, freePorts, hanse, option, sleep, until } from '../chain.mjs';
 import { Server } from './servers.mjs';
+import { callServer, writeCertificates } from './tls.mjs';
 
 const kMembers = [0, 1, 2];
 export const keyspace = option('keyspace', '');
@@ -21,9 +22,15 @@ export function clusterKey(prefix, ...key) {
 
 export class MockCluster {
   address = '';
+  /** @type {string[]} */ tlsFiles = [];   // The CA, and a client's certificate and key.
   child;
   lines;
 
+  static async startWithTls(folder) {
+    const cluster = await MockCluster.start(['-tls', folder]);
+    cluster.tlsFiles = ['ca.pem', 'cert.pem', 'key.pem'].map(name => join(folder, name));
+    return cluster;
+  }
   static async start(flags = []) {
     const cluster = new MockCluster(), three = kMembers.map(() => '127.0.0.1:0').join();
     const version = keyspace ? ['-api-version', '2'] : [];
@@ -60,18 +67,20 @@ export class RealCluster {
   /** @type {{ pd: Server[], store: Server[] }} */ servers = { pd: [], store: [] };
   /** @type {Set<Server>} */ paused = new Set();
 
-  constructor(folder, port) {
+  constructor(folder, port, usesTls) {
     this.folder = folder;
     this.port = port;
+    this.tlsFiles = usesTls ? writeCertificates(folder) : [];
     this.address = kMembers.map(i => `127.0.0.1:${port + i}`).join();
   }
 
   // `settings` are further lines for the stores' configuration file.
-  static async start(folder, settings = '') {
-    const cluster = new RealCluster(folder, await freePorts(17_000, 16)), url = offset => `http://127.0.0.1:${cluster.port + offset}`;
-    writeFileSync(join(folder, 'pd.toml'), '[dashboard]\nenable-telemetry = false\n[schedule]\nmax-merge-region-size = 0\n');
+  static async start(folder, { settings = '', usesTls = false } = {}) {
+    const cluster = new RealCluster(folder, await freePorts(17_000, 16), usesTls), url = offset => cluster.url(offset);
+    const security = caKey => usesTls ? `[security]\n${caKey} = "${folder}/ca.crt"\ncert-path = "${folder}/server.crt"\nkey-path = "${folder}/server.key"\n` : '';
+    writeFileSync(join(folder, 'pd.toml'), `[dashboard]\nenable-telemetry = false\n[schedule]\nmax-merge-region-size = 0\n${security('cacert-path')}`);
     writeFileSync(join(folder, 'store.toml'), `[storage]\nreserve-space = "0"\nreserve-raft-space = "0"\n${keyspace ? 'api-version = 2\nenable-ttl = true\n' : ''}` +
-      `[storage.block-cache]\ncapacity = "256MB"\n[rocksdb]\nmax-open-files = 1000\n[raftdb]\nmax-open-files = 1000\n${settings}`);
+      `[storage.block-cache]\ncapacity = "256MB"\n[rocksdb]\nmax-open-files = 1000\n[raftdb]\nmax-open-files = 1000\n${security('ca-path')}${settings}`);
     cluster.servers.pd = kMembers.map(i => new Server(join(folder, `pd${i}`), url(i), [realPrograms.pd, '--config', join(folder, 'pd.toml'),
       '--name', `pd${i}`, '--data-dir', join(folder, `pd${i}`), '--client-urls', url(i), '--peer-urls', url(3 + i),
       '--initial-cluster', kMembers.map(j => `pd${j}=${url(3 + j)}`).join()], async () => (await cluster.ask('leader', undefined, i)).name));
@@ -80,22 +89,19 @@ export class RealCluster {
     await cluster.settle();
     return cluster;
   }
+  url(offset) { return `${this.tlsFiles.length > 0 ? 'https' : 'http'}://127.0.0.1:${this.port + offset}`; }
   async addStore() {
     const index = this.servers.store.length, data = join(this.folder, `store${index}`);
     const [address, status] = [6, 11].map(offset => `127.0.0.1:${this.port + offset + index}`);
     const server = new Server(data, address, [realPrograms.tikv, '--config', join(this.folder, 'store.toml'), '--data-dir', data,
       '--pd-endpoints', this.address, '--addr', address, '--status-addr', status],
-    async () => (await fetch(`http://${status}/status`, { signal: AbortSignal.timeout(2000) })).ok);
+    () => callServer(`${this.url(11 + index)}/status`, this.tlsFiles).then(() => true));
     this.servers.store.push(server);
     return server.start();
   }
   // Calls PD's HTTP API. A body makes it a POST.
   async ask(path, body, member = 0) {
-    const reply = await fetch(`http://127.0.0.1:${this.port + member}/pd/api/v1/${path}`,
-      { method: body ? 'POST' : 'GET', body: body && JSON.stringify(body), signal: AbortSignal.timeout(10_000) });
-    const text = await reply.text();
-    assert(reply.ok, `PD: ${path}: ${text}`);
-    return JSON.parse(text);
+    return JSON.parse(await callServer(`${this.url(member)}/pd/api/v1/${path}`, this.tlsFiles, body));
   }
   async set(kind, index, state) {
     const server = this.servers[kind][index];
