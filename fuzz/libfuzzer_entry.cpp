@@ -39,7 +39,7 @@ extern "C" int LLVMFuzzerInitialize(int*, char***) {
     for (const Target& target : targets()) std::fprintf(stderr, "  %s\n", target.name);
     std::exit(2);
   }
-  chosen->run(hanse::as_bytes(""));   // what is made once and kept is not the input's doing
+  chosen->run({});  // Creates static data, which does not count as the memory of an input.
   return 0;
 }
 

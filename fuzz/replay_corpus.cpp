@@ -42,7 +42,7 @@ class Replay : public testing::Test {
     const fs::path folder = fs::path(kSourceDir) / "fuzz/corpus" / target_.name;
     const std::vector<fs::path> files = files_of(folder);
     ASSERT_FALSE(files.empty()) << folder << " holds no input; every target has some";
-    target_.run(hanse::as_bytes(""));
+    target_.run({});  // Like an empty vector, this has a null pointer.
     const auto before = std::signal(SIGABRT, name_the_file);
     for (const fs::path& file : files) {
       present_file = file.string();

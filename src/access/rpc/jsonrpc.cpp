@@ -9,6 +9,7 @@
 #include <vector>
 
 #include "access/auth/client.hpp"
+#include "codec/json_document.hpp"
 #include "codec/json_writer.hpp"
 
 namespace hanse::rpc {
@@ -25,7 +26,7 @@ class ParsedBody {
   explicit ParsedBody(std::string_view body)
       : lent_(!kept_.lent && body.size() <= kParserBytesKept), parser_(lent_ ? kept_.parser : own_) {
     if (lent_) kept_.lent = true;
-    error_ = parser_.parse(body.data(), body.size()).get(root_);
+    error_ = parse_document(parser_, body).get(root_);
   }
   ~ParsedBody() {
     if (lent_) kept_.lent = false;

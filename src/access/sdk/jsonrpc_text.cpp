@@ -6,6 +6,7 @@
 
 #include "base/hex.hpp"
 #include "codec/abi.hpp"
+#include "codec/json_document.hpp"
 #include "codec/json_writer.hpp"
 #include "protocol/ports/released_messages.hpp"
 
@@ -50,7 +51,7 @@ Result<std::string> result_of(std::string_view answer) {
   simdjson::dom::parser parser;
   simdjson::dom::element root;
   simdjson::dom::object object;
-  if (parser.parse(answer.data(), answer.size()).get(root) != simdjson::SUCCESS || root.get(object) != simdjson::SUCCESS)
+  if (parse_document(parser, answer).get(root) != simdjson::SUCCESS || root.get(object) != simdjson::SUCCESS)
     return fail(Code::bad_encoding, "the response is not JSON-RPC: {}", answer.substr(0, 200));
   simdjson::dom::object error;
   if (object["error"].get(error) == simdjson::SUCCESS) return std::unexpected(error_of(error));

@@ -8,6 +8,7 @@
 
 #include "base/check.hpp"
 #include "base/hex.hpp"
+#include "codec/json_document.hpp"
 #include "codec/json_writer.hpp"
 #include "crypto/keccak.hpp"
 #include "crypto/openssl_handle.hpp"
@@ -136,7 +137,7 @@ Result<KeyPair> key_from_keystore(std::string_view json, std::string_view passwo
   simdjson::dom::element root, crypto;
   std::uint64_t version = 0;
   std::string_view name;
-  if (const auto error = parser.parse(json.data(), json.size()).get(root); error != SUCCESS)
+  if (const auto error = parse_document(parser, json).get(root); error != SUCCESS)
     return fail(Code::bad_key, "the keystore is not valid JSON: {}", simdjson::error_message(error));
   if (root["version"].get(version) != SUCCESS || version != 3 ||
       (root["crypto"].get(crypto) != SUCCESS && root["Crypto"].get(crypto) != SUCCESS) ||

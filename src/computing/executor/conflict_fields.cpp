@@ -4,6 +4,7 @@
 
 #include <simdjson.h>
 
+#include "codec/json_document.hpp"
 #include "computing/liquid/functions.hpp"
 #include "computing/liquid/transcode.hpp"
 
@@ -70,7 +71,7 @@ ConflictFields::Functions ConflictFields::parse_liquid(Suite suite, BytesView ab
   const auto parsed = liquid::parse_abi(as_text(abi));
   simdjson::dom::parser parser(4 * kAbiBytesMax);
   simdjson::dom::array entries;
-  if (!parsed || parser.parse(abi.data(), abi.size()).get(entries) != simdjson::SUCCESS) return functions;
+  if (!parsed || parse_document(parser, as_text(abi)).get(entries) != simdjson::SUCCESS) return functions;
   std::size_t count = 0;
   for (const element entry : entries) {
     simdjson::dom::array fields;
@@ -103,7 +104,8 @@ ConflictFields::Functions ConflictFields::parse(Suite suite, BytesView abi) {
   Functions functions;
   simdjson::dom::parser parser(4 * kAbiBytesMax);
   simdjson::dom::array entries;
-  if (abi.size() > kAbiBytesMax || parser.parse(abi.data(), abi.size()).get(entries) != simdjson::SUCCESS) return functions;
+  if (abi.size() > kAbiBytesMax || parse_document(parser, as_text(abi)).get(entries) != simdjson::SUCCESS)
+    return functions;
   for (const element entry : entries) {
     simdjson::dom::array selectors, fields;
     if (entry["selector"].get(selectors) != simdjson::SUCCESS || entry["conflictFields"].get(fields) != simdjson::SUCCESS) continue;

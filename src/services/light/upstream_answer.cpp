@@ -5,6 +5,7 @@
 #include <simdjson.h>
 
 #include "base/hex.hpp"
+#include "codec/json_document.hpp"
 #include "protocol/ports/released_messages.hpp"
 #include "protocol/status.hpp"
 
@@ -16,7 +17,7 @@ using Found = simdjson::simdjson_result<simdjson::dom::element>;
 // After the first error, every read returns an empty value and finish() fails.
 class AnswerReader {
  public:
-  explicit AnswerReader(std::string_view json) : root(parser_.parse(json.data(), json.size())) {}
+  explicit AnswerReader(std::string_view json) : root(parse_document(parser_, json)) {}
 
   std::string_view text(const Found& value) {
     std::string_view out;

@@ -13,6 +13,7 @@
 #include "base/hex.hpp"
 #include "base/parse_int.hpp"
 #include "base/utc_time.hpp"
+#include "codec/json_document.hpp"
 #include "codec/json_writer.hpp"
 #include "crypto/openssl_handle.hpp"
 
@@ -132,7 +133,7 @@ bool read_member(std::string_view key, simdjson::dom::element value, AuditRecord
 std::optional<AuditRecord> read_members(std::string_view line) {
   thread_local simdjson::dom::parser parser;
   simdjson::dom::object object;
-  if (parser.parse(line.data(), line.size()).get(object) != simdjson::SUCCESS) return std::nullopt;
+  if (parse_document(parser, line).get(object) != simdjson::SUCCESS) return std::nullopt;
   AuditRecord record;
   for (const auto member : object)
     if (!read_member(member.key, member.value, record)) return std::nullopt;

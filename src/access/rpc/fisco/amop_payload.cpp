@@ -6,6 +6,7 @@
 
 #include "access/amop/subscriptions.hpp"
 #include "base/check.hpp"
+#include "codec/json_document.hpp"
 
 namespace hanse::rpc::fisco {
 namespace {
@@ -18,8 +19,7 @@ Result<std::vector<std::string>> parse_topics(std::string_view payload) {
   simdjson::dom::parser parser;
   simdjson::dom::element json;
   simdjson::dom::array array;
-  if (parser.parse(payload.data(), payload.size()).get(json) != simdjson::SUCCESS ||
-      json["topics"].get(array) != simdjson::SUCCESS)
+  if (parse_document(parser, payload).get(json) != simdjson::SUCCESS || json["topics"].get(array) != simdjson::SUCCESS)
     return fail(Code::bad_request, "the subscription has no list of topics");
   std::vector<std::string> topics;
   for (const simdjson::dom::element each : array) {

@@ -6,6 +6,7 @@
 
 #include "access/rpc/confined/visibility.hpp"
 #include "base/hex.hpp"
+#include "codec/json_document.hpp"
 #include "codec/json_writer.hpp"
 #include "protocol/contract_path.hpp"
 #include "protocol/ports/log_match.hpp"
@@ -80,7 +81,7 @@ EventRequest parse(std::string_view payload, EventStatus (*read_rest)(const elem
   simdjson::dom::parser parser;
   element json;
   std::string_view id, group_id;
-  if (parser.parse(payload.data(), payload.size()).get(json) != simdjson::SUCCESS || !read(json, "id", id) ||
+  if (parse_document(parser, payload).get(json) != simdjson::SUCCESS || !read(json, "id", id) ||
       id.size() > kIdBytesMax)
     return request;
   request.id = id;

@@ -6,6 +6,7 @@
 
 #include <algorithm>
 
+#include "codec/json_document.hpp"
 #include "codec/json_writer.hpp"
 
 namespace hanse::rpc::fisco {
@@ -19,7 +20,7 @@ Result<int> agree_on_version(std::string_view request) {
   simdjson::dom::parser parser;
   simdjson::dom::element json;
   std::int64_t min = 0, max = 0;
-  if (parser.parse(request.data(), request.size()).get(json) != simdjson::SUCCESS ||
+  if (parse_document(parser, request).get(json) != simdjson::SUCCESS ||
       json["minVersion"].get(min) != simdjson::SUCCESS || json["maxVersion"].get(max) != simdjson::SUCCESS)
     return fail(Code::bad_request, "the handshake must include minVersion and maxVersion");
   if (min > kVersionMax || max < kVersionMin || min > max)
