@@ -17,7 +17,9 @@ std::string text_of(hanse::ConfigFile& file) {
     for (const std::string& key : file.keys(section)) {
       const auto value = file.find(section, key);
       CHECK(value.has_value());
-      text += fmt::format("{} = {}\n", key, *value);
+      // Only quotes keep an invisible character at either end of a value.
+      const std::string_view quote = hanse::trim_invisible(*value) == *value ? "" : "\"";
+      text += fmt::format("{0} = {1}{2}{1}\n", key, quote, *value);
     }
   }
   return text;
