@@ -32,7 +32,7 @@ void check_borrowed(group::Bodies bodies) {
     if (!each.named_sender) each.named_sender = Address{};
     held.push_back(std::make_shared<const Transaction>(Transaction{.kind = each.kind, .sender = *each.named_sender, .encoded = each.bytes}));
   }
-  CHECK(encode_bodies(held, bodies.asked) == encode_peer(bodies));
+  CHECK(encode_bodies(held, bodies.asked, bodies.submitted_ms, bodies.histories) == encode_peer(bodies));
 }
 
 // What decodes has one form, which decodes to itself.
