@@ -38,7 +38,7 @@ set_tests_properties(access/rpc/encoded PROPERTIES ENVIRONMENT HANSE_PORT=encode
 if(TARGET hanse-sim AND TARGET hanse)
   add_test(NAME sim/seeds COMMAND hanse-sim --seeds 3000 --twice-every 50)
   add_test(NAME sim/seven COMMAND hanse-sim --seeds 500 --nodes 7)
-  add_test(NAME sim/byzantine COMMAND hanse-sim --byzantine-only --seeds 1500)
+  add_test(NAME sim/byzantine COMMAND hanse-sim --byzantine-only --seeds 1500 --all-probes)
   add_test(NAME sim/lost_quorum COMMAND hanse-sim --lost-quorum --seeds 1000 --twice-every 50)
   add_test(NAME sim/raft COMMAND hanse-sim --consensus raft --seeds 3000 --twice-every 50 --all-probes)
   add_test(NAME sim/rpbft COMMAND hanse-sim --consensus rpbft --seeds 1000 --twice-every 50)

@@ -153,7 +153,7 @@ void ModelHost::receive(NodeNumber from, const PeerWire& wire) {
       if (const ModelTransaction* tx = body(hash)) reply.transactions.push_back(encode(*tx));
     if (!reply.transactions.empty()) world_.transmit(*this, from, peer_wire(world_.keys(), node_, std::move(reply)));
   } else if (const auto* bodies = std::get_if<group::Bodies>(&message)) {
-    receive_bodies(from, wire, bodies->asked);
+    receive_bodies(from, wire, *bodies);
   } else if (const auto* reply = std::get_if<group::BlockReply>(&message)) {
     receive_blocks(from, *reply);
   } else {
@@ -161,8 +161,9 @@ void ModelHost::receive(NodeNumber from, const PeerWire& wire) {
   }
 }
 
-void ModelHost::receive_bodies(NodeNumber from, const PeerWire& wire, bool asked) {
-  group::TransactionsAdmitted admitted{{}, world_.keys().id(from), asked};
+void ModelHost::receive_bodies(NodeNumber from, const PeerWire& wire, const group::Bodies& bodies) {
+  const bool asked = bodies.asked;
+  group::TransactionsAdmitted admitted{{}, world_.keys().id(from), asked, false, bodies.submitted_ms, bodies.histories};
   for (const auto& tx : wire.decoded) {
     if (!tx || (asked && requested_.erase(tx->hash) == 0)) continue;  // not asked for: not believed to be
     bodies_.emplace(tx->hash, *tx);

@@ -67,7 +67,7 @@ class ModelHost final : public Host {
 
   void receive(const SignedVote& vote);
   void receive(NodeNumber from, const PeerWire& wire);
-  void receive_bodies(NodeNumber from, const PeerWire& wire, bool asked);
+  void receive_bodies(NodeNumber from, const PeerWire& wire, const group::Bodies& bodies);
   void receive_blocks(NodeNumber from, group::BlockReply reply);
 
   void effect(group::SendVote& effect);

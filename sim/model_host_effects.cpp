@@ -201,6 +201,10 @@ void ModelHost::effect(group::Gossip& effect) {
   for (const Hash& hash : effect.hashes)
     if (const ModelTransaction* tx = body(hash)) bodies.transactions.push_back(encode(*tx));
   if (bodies.transactions.empty()) return;
+  if (!world_.plan().omits_histories) {
+    bodies.submitted_ms = effect.submitted_ms;
+    bodies.histories = std::move(effect.histories);
+  }
   const WirePtr wire = peer_wire(world_.keys(), node_, std::move(bodies));
   for (const Sealer& sealer : world_.plan().configs[epoch_]->sealers)
     if (sealer.node != world_.keys().id(node_)) world_.transmit(*this, *world_.keys().number(sealer.node), wire);

@@ -303,6 +303,7 @@ Plan draw_plan(std::uint64_t seed, const Setup& setup) {
   if (prng.chance(1, 2)) plan.load.repeat_percent = static_cast<int>(prng.between(5, 40));
   if (prng.chance(1, 6)) plan.execute_gas = static_cast<TimeUs>(prng.between(500, 5'000));
   if (has_handovers && plan.faults.crash_every == 0) plan.faults.crash_every = plan.faults.end / 4;
+  plan.omits_histories = seed % 4 == 1;
   return plan;
 }
 

@@ -115,6 +115,7 @@ struct Plan {
   ConsensusKind consensus = ConsensusKind::pbft;
   bool is_channel = false;
   bool has_handovers = false;
+  bool omits_histories = false;  // Gossip has no submission times or replaced transactions, as in older releases.
   std::vector<NodePlan> nodes;
   Configs configs;                   // by epoch
   group::GroupLimits limits;
