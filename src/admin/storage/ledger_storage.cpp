@@ -13,6 +13,7 @@
 #include "node/folder/paths.hpp"
 #include "node/folder/pending_operation.hpp"
 #include "node/folder/store_directory.hpp"
+#include "node/folder/store_identity.hpp"
 #include "os/files.hpp"
 #include "server/lock/new_files_owner.hpp"
 #include "storage/kv/tikv/open_tikv.hpp"
@@ -84,10 +85,17 @@ Result<void> record_former_positions(const node::NodeConfig& config) {
   return {};
 }
 
-// A copy of a node's directory has the same keys, so the cluster's newest database may belong to the running original.
-// It may be deleted only if it has nothing that this directory did not write, and no process has it open.
-Result<void> check_has_no_other_writer(const node::NodeConfig& config, const node::GroupFolder& group,
-                                       const kv::TikvCluster& cluster, const std::string& prefix) {
+auto fail_in_use(const node::GroupFolder& group, const std::string& prefix, std::string_view reason) {
+  return fail(Code::refused,
+              "cannot prune: the ledger of group {} under {} may be in use, because {}; check that you specified the "
+              "node's current directory and not a copy",
+              group.id, prefix, reason);
+}
+
+// A copy of a node's directory has the same keys, so the cluster's current database may belong to the original. It
+// may be deleted only if it has nothing that this directory did not write, and this directory created or served it.
+Result<void> check_owns_ledger(const node::NodeConfig& config, const node::GroupFolder& group,
+                               const kv::TikvCluster& cluster, const std::string& prefix, bool is_only_copy) {
   const std::string file = former_position_file(group);
   const bool is_on_tikv = config.storage == node::StorageEngine::tikv;
   const std::string record = is_on_tikv ? TRY(journal_position(group)) : read_small_file(file).value_or("");
@@ -100,18 +108,19 @@ Result<void> check_has_no_other_writer(const node::NodeConfig& config, const nod
                 group.id, prefix, file, prefix, announced);
   const auto batch =
       position.starts_with(prefix + " ") ? parse_int<std::uint64_t>(position.substr(prefix.size() + 1)) : std::nullopt;
-  const bool has_other_writes = !batch || *batch < announced;
-  if (!has_other_writes && !TRY(kv::is_tikv_database_open(cluster, prefix))) return {};
-  return fail(Code::refused,
-              "cannot prune: the ledger of group {} under {} may be in use, because {}; check that you specified the "
-              "node's current directory and not a copy",
-              group.id, prefix,
-              has_other_writes ? "it has writes that did not come from this directory" : "a running node has it open");
+  if (!batch || *batch < announced)
+    return fail_in_use(group, prefix, "it has writes that did not come from this directory");
+  if (is_only_copy || node::is_remembered_directory(group.data_folder)) return {};
+  return fail(
+      Code::refused,
+      "cannot prune: {} may be a copy, because nothing records that group {} ran on TiKV in this directory. Use "
+      "the node's current directory or, if no other directory needs the ledger under {}, add --only-copy",
+      config.folder, group.id, prefix);
 }
 
 // Deletes the group's databases in TiKV. The current one is kept while the group still needs it.
 Result<std::vector<std::string>> prune_group(const node::NodeConfig& config, const node::GroupFolder& group,
-                                             const kv::TikvCluster& cluster) {
+                                             const kv::TikvCluster& cluster, bool is_only_copy) {
   const auto owner = TRY(tikv_owner_of(group));
   auto databases = TRY(kv::tikv_databases(cluster, owner));
   if (databases.empty()) return {};
@@ -119,7 +128,9 @@ Result<std::vector<std::string>> prune_group(const node::NodeConfig& config, con
   if (config.storage == node::StorageEngine::tikv && group.status != node::GroupStatus::removed)
     std::erase_if(databases, [&](const kv::TikvDatabase& one) { return one.is_current || one.prefix == in_use; });
   for (const kv::TikvDatabase& database : databases)
-    if (database.is_current) TRY(check_has_no_other_writer(config, group, cluster, database.prefix));
+    if (database.is_current) TRY(check_owns_ledger(config, group, cluster, database.prefix, is_only_copy));
+  if (const auto open = TRY(kv::find_open_tikv_database(cluster, databases)))
+    return fail_in_use(group, *open, "a running node has it open");
   std::vector<std::string> deleted;
   for (const kv::TikvDatabase& database : databases) {
     TRY(kv::delete_tikv_database(cluster, owner, database.prefix));
@@ -218,7 +229,7 @@ Result<node::BackedUpGroups> rebuild_journals(const std::string& node_folder, co
 
 Result<std::vector<std::string>> prune_storage(const std::string& node_folder,
                                                const std::optional<node::TikvSettings>& cluster,
-                                               const std::string& removed_group) {
+                                               const PruneOptions& options) {
   TRY(load_stored_node(node_folder));
   const auto current = TRY(current_member(node_folder));
   const auto locks = TRY(lock_pair(node_folder));
@@ -229,15 +240,17 @@ Result<std::vector<std::string>> prune_storage(const std::string& node_folder,
                 is_on_tikv ? "this node's cluster is set in config.ini; remove the --tikv options"
                            : "this node does not use TiKV; name its former cluster with --tikv");
   const kv::TikvCluster target = node::cluster_of(cluster.value_or(config.tikv));
+  const auto& [removed_group, is_only_copy] = options;
   if (!removed_group.empty()) {
     const node::GroupFolder* group = node::find_group(config, removed_group);
-    if (group != nullptr && group->status == node::GroupStatus::removed) return prune_group(config, *group, target);
+    if (group != nullptr && group->status == node::GroupStatus::removed)
+      return prune_group(config, *group, target, is_only_copy);
     return fail(Code::refused, "{} has no removed group {}; see `hanse group list`", node_folder, removed_group);
   }
   std::vector<std::string> deleted;
   for (const node::GroupFolder& group : config.groups) {
     if (group.status == node::GroupStatus::removed) continue;
-    const auto prefixes = TRY(prune_group(config, group, target));
+    const auto prefixes = TRY(prune_group(config, group, target, is_only_copy));
     deleted.insert(deleted.end(), prefixes.begin(), prefixes.end());
   }
   return deleted;

@@ -42,12 +42,16 @@ Result<node::MoveReport> move_storage(const std::string& node_folder, std::optio
 Result<node::BackedUpGroups> rebuild_journals(const std::string& node_folder, const node::RestoreOptions& options,
                                               bool is_other_stopped);
 
+struct PruneOptions {
+  std::string removed_group = {};  // If set, all databases of this group are deleted, and no others.
+  bool is_only_copy = false;       // The operator confirms that no other directory of this node needs the ledger.
+};
+
 // Deletes the stopped node's databases in TiKV that it no longer uses, and returns their prefixes. A node that has
-// moved to RocksDB needs `cluster`, and all its databases there are deleted. With `removed_group`, this instead deletes
-// all databases of that group. Fails with refused if another directory has written to a ledger that would be deleted,
-// or if a node has that ledger open, which takes 20 s to find out.
+// moved to RocksDB needs `cluster`, and all its databases there are deleted. Fails with refused if a current ledger
+// may belong to another directory, or if a node has one of the databases open, which takes 20 s to find out.
 Result<std::vector<std::string>> prune_storage(const std::string& node_folder,
                                                const std::optional<node::TikvSettings>& cluster,
-                                               const std::string& removed_group = {});
+                                               const PruneOptions& options = {});
 
 }  // namespace hanse::admin

@@ -13,9 +13,10 @@ namespace hanse::cli {
 namespace {
 
 struct StorageOptions {
-  std::string node, engine, removed_group;
+  std::string node, engine;
   node::TikvSettings tikv;
   node::RestoreOptions restore;
+  admin::PruneOptions prune;
   bool is_other_stopped = false;
 
   std::optional<node::TikvSettings> cluster() const {
@@ -208,12 +209,13 @@ void add_storage(Commands& commands) {
   Command& prune = commands.add(
       storage, "prune", "delete a stopped node's unused data from TiKV, after a restore or a move to RocksDB",
       "hanse storage prune /tmp/chain/node0", [options](Format) {
-        return render_with(render_pruned,
-                           admin::prune_storage(options->node, options->cluster(), options->removed_group));
+        return render_with(render_pruned, admin::prune_storage(options->node, options->cluster(), options->prune));
       });
   prune.add_option("DIR", options->node, "directory of a stopped node")->required();
-  prune.add_option("--removed-group", options->removed_group,
+  prune.add_option("--removed-group", options->prune.removed_group,
                    "instead, permanently delete the ledger of this group, after `hanse group remove`");
+  prune.add_flag("--only-copy", options->prune.is_only_copy,
+                 "confirm that no other directory of this node needs the ledger, if DIR may be a copy");
   add_cluster_options(prune, options->tikv);
 }
 

@@ -9,6 +9,7 @@
 #include "codec/tars.hpp"
 #include "node/folder/paths.hpp"
 #include "node/folder/store_directory.hpp"
+#include "node/folder/store_identity.hpp"
 #include "os/directories.hpp"
 #include "os/files.hpp"
 #include "scheduling/ordering/kinds.hpp"
@@ -160,6 +161,7 @@ Result<std::unique_ptr<kv::KvStore>> ledger_store(const StorePlace& place, std::
 Result<std::unique_ptr<kv::KvStore>> served_store(const StorePlace& place, std::unique_ptr<kv::KvStore> local,
                                                   const Log& log) {
   if (!place.tikv) return local;
+  TRY(remember_directory(place.folder));
   kv::TikvOptions options = tikv_options(place);
   options.log = log;
   options.filters_keys = true;

@@ -110,6 +110,18 @@ TEST(OpenStore, TellsACopyFromTheDatabaseThatRanLast) {
   EXPECT_TRUE(may_be_copy(node.data()));
 }
 
+TEST(OpenStore, TellsACopiedDirectoryFromARenamedOne) {
+  const TemporaryFolder root("directories");
+  const auto journal_in = [&](const char* name) { return (root.path() / name / "journal").string(); };
+  fs::create_directory(root.path() / "original");
+  EXPECT_FALSE(is_remembered_directory(journal_in("original")));
+  ASSERT_TRUE(remember_directory(journal_in("original")));
+  fs::copy(root.path() / "original", root.path() / "copy");
+  fs::rename(root.path() / "original", root.path() / "renamed");
+  EXPECT_TRUE(is_remembered_directory(journal_in("renamed")));
+  EXPECT_FALSE(is_remembered_directory(journal_in("copy")));
+}
+
 TEST(OpenStore, ADamagedStoreIsSetAsideAndTheNodeKnowsThatItsVotesAreLost) {
   const Node node;
   node.vote();

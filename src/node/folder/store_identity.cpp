@@ -2,14 +2,30 @@
 // Copyright the Hanse authors
 #include "node/folder/store_identity.hpp"
 
+#include <fcntl.h>
 #include <sys/stat.h>
 
+#include <filesystem>
 #include <fstream>
 
 #include "node/folder/paths.hpp"
 #include "os/files.hpp"
 
 namespace hanse::node {
+namespace {
+
+std::string parent_of(const std::string& folder) { return std::filesystem::path(folder).parent_path(); }
+std::string directory_id_file(const std::string& folder) { return parent_of(folder) + "/directory-id"; }
+
+// Device numbers can change at a boot, so the birth time separates equal inode numbers of two file systems.
+std::string directory_id(const std::string& folder) {
+  struct statx status = {};
+  if (::statx(AT_FDCWD, parent_of(folder).c_str(), 0, STATX_INO | STATX_BTIME, &status) != 0) return "";
+  if ((status.stx_mask & STATX_BTIME) == 0) status.stx_btime = {};
+  return fmt::format("{} {}.{:09}\n", status.stx_ino, status.stx_btime.tv_sec, status.stx_btime.tv_nsec);
+}
+
+}  // namespace
 
 // RocksDB writes the file IDENTITY only when it creates a database.
 std::string store_identity(const std::string& folder) {
@@ -32,6 +48,16 @@ bool may_be_copy(const std::string& folder) {
 // If the file is lost, the next start only takes longer, so it is not synced.
 Result<void> remember_store(const std::string& folder) {
   return write_small_file(folder + ".identity", store_identity(folder), kPublicMode, false);
+}
+
+Result<void> remember_directory(const std::string& folder) {
+  if (is_remembered_directory(folder)) return {};
+  return write_small_file(directory_id_file(folder), directory_id(folder), kPublicMode);
+}
+
+bool is_remembered_directory(const std::string& folder) {
+  const std::string id = directory_id(folder);
+  return !id.empty() && read_small_file(directory_id_file(folder)).value_or("") == id;
 }
 
 }  // namespace hanse::node

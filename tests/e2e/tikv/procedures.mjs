@@ -48,9 +48,10 @@ export async function move(chain, cluster) {
   const laterCopy = join(chain.dir, '../later-copy');
   cpSync(folder, laterCopy, { recursive: true });
   await chain.jsonLater('storage', 'move', laterCopy, '--to', 'rocksdb');
+  expectOutput(/may be a copy/, 'storage', 'prune', laterCopy, ...clusterOptions(cluster));
   await start(chain);
   await expectAnswers(url, top, answers);
-  expectOutput(/a running node has it open/, 'storage', 'prune', laterCopy, ...clusterOptions(cluster));
+  expectOutput(/a running node has it open/, 'storage', 'prune', laterCopy, '--only-copy', ...clusterOptions(cluster));
 
   await load(chain, 0, 200);
   await chain.jsonLater('backup', folder, join(chain.dir, '../backup'));
@@ -207,14 +208,23 @@ export async function removal(chain, cluster) {
   const hash = await rpc(url, 'eth_sendRawTransaction', await accounts[8].signTransaction(fields));
   await until('a receipt', 120_000, () => rpc(url, 'eth_getTransactionReceipt', hash));
   await stop(chain);
-  for (const one of [copy, folder]) await chain.jsonLater('group', 'remove', one, 'trade', '--force');
-  expectOutput(/may be in use/, 'storage', 'prune', copy, ...pruneTrade);
+  const currentCopy = join(chain.dir, '../current-copy');
+  cpSync(folder, currentCopy, { recursive: true });
+  for (const one of [copy, currentCopy, folder]) await chain.jsonLater('group', 'remove', one, 'trade', '--force');
+  expectOutput(/may be in use/, 'storage', 'prune', copy, '--only-copy', ...pruneTrade);
+  expectOutput(/may be a copy/, 'storage', 'prune', currentCopy, ...pruneTrade);
   const prune = async (...args) => (await chain.jsonLater('storage', 'prune', folder, ...args)).deleted.length;
   const counts = [await prune(), await prune(...pruneTrade), await prune(...pruneTrade)];
   assert(counts.join() === '0,1,0', `pruning deleted ${counts} databases`);
   await start(chain);
   await pay(chain.web3(0));
   await chain.jsonLater('storage', 'verify', folder);
+
+  // A restore on the copy makes the running original's database look unused.
+  await chain.jsonLater('backup', folder, join(chain.dir, '../backup'));
+  rmSync(journalOf(currentCopy), { recursive: true });
+  await chain.jsonLater('restore', join(chain.dir, '../backup'), currentCopy, '--replace-tikv');
+  expectOutput(/a running node has it open/, 'storage', 'prune', currentCopy);
   console.log("a removed group's ledger is deleted only on request, and never from a copy of the node");
 }
 

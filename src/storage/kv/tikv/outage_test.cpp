@@ -203,7 +203,10 @@ TEST_F(Outage, OthersCanSeeThatAnIdleDatabaseIsOpen) {
   tuning.idle_check = std::chrono::milliseconds(20);
   auto store = opened(try_open(cluster_.address(), disk_, tuning));
   const std::string prefix = tikv_prefix(TestJournal(disk_->copy())).value();
-  const auto is_open = [&] { return is_tikv_database_open(cluster_.address(), prefix, 5 * tuning.idle_check).value(); };
+  const auto is_open = [&] {
+    return find_open_tikv_database(cluster_.address(), {{"hanse/unused/"}, {prefix}}, 5 * tuning.idle_check).value() ==
+           prefix;
+  };
   EXPECT_TRUE(eventually(is_open));
   store.reset();
   EXPECT_TRUE(eventually([&] { return !is_open(); }));

@@ -34,16 +34,22 @@ Result<std::uint64_t> tikv_announced_batch(const TikvCluster& cluster, const std
   return TRY(tikv::read_marks(client)).announced;
 }
 
-Result<bool> is_tikv_database_open(const TikvCluster& cluster, const std::string& prefix,
-                                   std::chrono::milliseconds period) {
-  const auto client = TRY(tikv::Client::make(cluster, prefix));
-  const auto read_activity = [&]() -> Result<std::pair<tikv::Sequence, Bytes>> {
+Result<std::optional<std::string>> find_open_tikv_database(const TikvCluster& cluster,
+                                                           const std::vector<TikvDatabase>& databases,
+                                                           std::chrono::milliseconds period) {
+  using Activity = std::pair<tikv::Sequence, Bytes>;
+  const auto read_activity = [&](const TikvDatabase& database) -> Result<Activity> {
+    const auto client = TRY(tikv::Client::make(cluster, database.prefix));
     const auto marks = TRY(tikv::read_marks(client));
-    return std::pair(marks.announced, TRY(tikv::read_heartbeat(client)));
+    return Activity(marks.announced, TRY(tikv::read_heartbeat(client)));
   };
-  const auto before = TRY(read_activity());
-  std::this_thread::sleep_for(period);
-  return TRY(read_activity()) != before;
+  std::vector<Activity> before;
+  before.reserve(databases.size());
+  for (const TikvDatabase& database : databases) before.push_back(TRY(read_activity(database)));
+  if (!databases.empty()) std::this_thread::sleep_for(period);
+  for (std::size_t i = 0; i < databases.size(); ++i)
+    if (TRY(read_activity(databases[i])) != before[i]) return databases[i].prefix;
+  return std::nullopt;
 }
 
 // The entry is first demoted, so that a partly deleted database is never recovered, but can be deleted again.

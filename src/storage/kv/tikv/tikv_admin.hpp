@@ -25,9 +25,11 @@ struct TikvDatabase {
 Result<std::vector<TikvDatabase>> tikv_databases(const TikvCluster& cluster, const std::string& owner);
 // Returns the sequence number of the last batch that any process has started to flush to the database.
 Result<std::uint64_t> tikv_announced_batch(const TikvCluster& cluster, const std::string& prefix);
-// Watches the database for `period`, and returns true if a process has it open. An idle one is seen every 10 s.
-Result<bool> is_tikv_database_open(const TikvCluster& cluster, const std::string& prefix,
-                                   std::chrono::milliseconds period = std::chrono::seconds(20));
+// Watches the databases for `period`, and returns the prefix of one that a process has open. An idle process is seen
+// every 10 s.
+Result<std::optional<std::string>> find_open_tikv_database(const TikvCluster& cluster,
+                                                           const std::vector<TikvDatabase>& databases,
+                                                           std::chrono::milliseconds period = std::chrono::seconds(20));
 // Deletes all keys of one of the owner's databases. Fails with not_found if the owner has none with that prefix.
 Result<void> delete_tikv_database(const TikvCluster& cluster, const std::string& owner, const std::string& prefix);
 
