@@ -79,7 +79,8 @@ export class RealCluster {
     const cluster = new RealCluster(folder, await freePorts(17_000, 16), usesTls), url = offset => cluster.url(offset);
     const security = caKey => usesTls ? `[security]\n${caKey} = "${folder}/ca.crt"\ncert-path = "${folder}/server.crt"\nkey-path = "${folder}/server.key"\n` : '';
     writeFileSync(join(folder, 'pd.toml'), `[dashboard]\nenable-telemetry = false\n[schedule]\nmax-merge-region-size = 0\n${security('cacert-path')}`);
-    writeFileSync(join(folder, 'store.toml'), `[storage]\nreserve-space = "0"\nreserve-raft-space = "0"\n${keyspace ? 'api-version = 2\nenable-ttl = true\n' : ''}` +
+    // Without a capacity, a store reports the machine's disk, and nodes warn if that is mostly full.
+    writeFileSync(join(folder, 'store.toml'), `[raftstore]\ncapacity = "8GB"\n[storage]\nreserve-space = "0"\nreserve-raft-space = "0"\n${keyspace ? 'api-version = 2\nenable-ttl = true\n' : ''}` +
       `[storage.block-cache]\ncapacity = "256MB"\n[rocksdb]\nmax-open-files = 1000\n[raftdb]\nmax-open-files = 1000\n${security('ca-path')}${settings}`);
     cluster.servers.pd = kMembers.map(i => new Server(join(folder, `pd${i}`), url(i), [realPrograms.pd, '--config', join(folder, 'pd.toml'),
       '--name', `pd${i}`, '--data-dir', join(folder, `pd${i}`), '--client-urls', url(i), '--peer-urls', url(3 + i),
