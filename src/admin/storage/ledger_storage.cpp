@@ -93,9 +93,9 @@ auto fail_in_use(const node::GroupFolder& group, const std::string& prefix, std:
 }
 
 // A copy of a node's directory has the same keys, so the cluster's current database may belong to the original. It
-// may be deleted only if it has nothing that this directory did not write, and this directory created or served it.
-Result<void> check_owns_ledger(const node::NodeConfig& config, const node::GroupFolder& group,
-                               const kv::TikvCluster& cluster, const std::string& prefix, bool is_only_copy) {
+// may be deleted only if it has nothing that this directory did not write.
+Result<void> check_has_no_other_writer(const node::NodeConfig& config, const node::GroupFolder& group,
+                                       const kv::TikvCluster& cluster, const std::string& prefix) {
   const std::string file = former_position_file(group);
   const bool is_on_tikv = config.storage == node::StorageEngine::tikv;
   const std::string record = is_on_tikv ? TRY(journal_position(group)) : read_small_file(file).value_or("");
@@ -108,14 +108,18 @@ Result<void> check_owns_ledger(const node::NodeConfig& config, const node::Group
                 group.id, prefix, file, prefix, announced);
   const auto batch =
       position.starts_with(prefix + " ") ? parse_int<std::uint64_t>(position.substr(prefix.size() + 1)) : std::nullopt;
-  if (!batch || *batch < announced)
-    return fail_in_use(group, prefix, "it has writes that did not come from this directory");
-  if (is_only_copy || node::is_remembered_directory(group.data_folder)) return {};
-  return fail(
-      Code::refused,
-      "cannot prune: {} may be a copy, because nothing records that group {} ran on TiKV in this directory. Use "
-      "the node's current directory or, if no other directory needs the ledger under {}, add --only-copy",
-      config.folder, group.id, prefix);
+  if (batch && *batch >= announced) return {};
+  return fail_in_use(group, prefix, "it has writes that did not come from this directory");
+}
+
+// Which database is current depends on which directory of the node opened one last, so the others need this check too.
+Result<void> check_is_claimed(const node::GroupFolder& group, const std::string& prefix) {
+  if (node::has_claimed_tikv_database(group.data_folder, prefix)) return {};
+  return fail(Code::refused,
+              "cannot prune: the data of group {} under {} may belong to another directory of this node, because this "
+              "one is a copy, did not write it, or wrote it with an earlier version. If every other directory of this "
+              "node is stopped and will never be needed, add --only-copy",
+              group.id, prefix);
 }
 
 // Deletes the group's databases in TiKV. The current one is kept while the group still needs it.
@@ -127,8 +131,10 @@ Result<std::vector<std::string>> prune_group(const node::NodeConfig& config, con
   const std::string in_use = TRY(prefix_in_use(config, group));
   if (config.storage == node::StorageEngine::tikv && group.status != node::GroupStatus::removed)
     std::erase_if(databases, [&](const kv::TikvDatabase& one) { return one.is_current || one.prefix == in_use; });
-  for (const kv::TikvDatabase& database : databases)
-    if (database.is_current) TRY(check_owns_ledger(config, group, cluster, database.prefix, is_only_copy));
+  for (const kv::TikvDatabase& database : databases) {
+    if (database.is_current) TRY(check_has_no_other_writer(config, group, cluster, database.prefix));
+    if (!is_only_copy) TRY(check_is_claimed(group, database.prefix));
+  }
   if (const auto open = TRY(kv::find_open_tikv_database(cluster, databases)))
     return fail_in_use(group, *open, "a running node has it open");
   std::vector<std::string> deleted;

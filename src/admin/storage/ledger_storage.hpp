@@ -48,8 +48,8 @@ struct PruneOptions {
 };
 
 // Deletes the stopped node's databases in TiKV that it no longer uses, and returns their prefixes. A node that has
-// moved to RocksDB needs `cluster`, and all its databases there are deleted. Fails with refused if a current ledger
-// may belong to another directory, or if a node has one of the databases open, which takes 20 s to find out.
+// moved to RocksDB needs `cluster`, and all its databases there are deleted. Fails with refused if one of them
+// may belong to another directory, or if a node has it open, which takes 20 s to find out.
 Result<std::vector<std::string>> prune_storage(const std::string& node_folder,
                                                const std::optional<node::TikvSettings>& cluster,
                                                const PruneOptions& options = {});

@@ -40,9 +40,9 @@ std::string render_group_storage(const admin::GroupStorage& group, bool is_on_ti
   if (is_missing) text += fmt::format("{}  that directory is missing; run `hanse doctor` on this node\n", group.group);
   json.key("missing").boolean(is_missing).key("databases").begin_array();
   for (const auto& [prefix, is_current] : group.databases) {
-    text += is_current
-                ? fmt::format("{}  ledger under {}\n", group.group, prefix)
-                : fmt::format("{}  unused data under {}; `hanse storage prune` deletes it\n", group.group, prefix);
+    text += is_current ? fmt::format("{}  ledger under {}\n", group.group, prefix)
+                       : fmt::format("{}  replaced or unfinished data under {}; see `hanse storage prune`\n",
+                                     group.group, prefix);
     json.begin_object().key("prefix").text(prefix).key("current").boolean(is_current).end_object();
   }
   json.end_array().end_object();
@@ -112,7 +112,9 @@ Result<Answer> run_storage_move(const StorageOptions& options, Format format) {
     answer.text += fmt::format(" Once it is running, delete {}.", fmt::join(report.leftovers, ", "));
   if (report.is_unencrypted)
     bar.notify()("warning: Hanse does not encrypt a ledger in TiKV; enable TiKV's own encryption at rest");
-  if (!is_to_tikv) answer.text += " To delete the data in the cluster, run `hanse storage prune DIR --tikv ENDPOINTS`.";
+  if (!is_to_tikv)
+    answer.text +=
+        " To delete the data in the cluster, run `hanse storage prune DIR --tikv ENDPOINTS` while it is stopped.";
   json.end_array().key("leftovers").begin_array();
   for (const std::string& directory : report.leftovers) json.text(directory);
   answer.json = json.end_array().end_object().take();
@@ -215,7 +217,7 @@ void add_storage(Commands& commands) {
   prune.add_option("--removed-group", options->prune.removed_group,
                    "instead, permanently delete the ledger of this group, after `hanse group remove`");
   prune.add_flag("--only-copy", options->prune.is_only_copy,
-                 "confirm that no other directory of this node needs the ledger, if DIR may be a copy");
+                 "confirm that no other directory of this node needs its data in TiKV");
   add_cluster_options(prune, options->tikv);
 }
 

@@ -161,11 +161,14 @@ Result<std::unique_ptr<kv::KvStore>> ledger_store(const StorePlace& place, std::
 Result<std::unique_ptr<kv::KvStore>> served_store(const StorePlace& place, std::unique_ptr<kv::KvStore> local,
                                                   const Log& log) {
   if (!place.tikv) return local;
-  TRY(remember_directory(place.folder));
   kv::TikvOptions options = tikv_options(place);
   options.log = log;
   options.filters_keys = true;
-  return kv::open_tikv(cluster_of(*place.tikv), std::move(local), options);
+  const kv::KvStore& journal = *local;  // An empty one gets its prefix as the database is opened.
+  auto store = TRY(kv::open_tikv(cluster_of(*place.tikv), std::move(local), options));
+  const auto prefix = TRY(kv::tikv_prefix(journal));
+  TRY(claim_tikv_database(place.folder, prefix));
+  return store;
 }
 
 Result<std::unique_ptr<ledger::Ledger>> open_ledger_at(const StorePlace& place) {

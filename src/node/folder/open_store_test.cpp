@@ -114,12 +114,15 @@ TEST(OpenStore, TellsACopiedDirectoryFromARenamedOne) {
   const TemporaryFolder root("directories");
   const auto journal_in = [&](const char* name) { return (root.path() / name / "journal").string(); };
   fs::create_directory(root.path() / "original");
-  EXPECT_FALSE(is_remembered_directory(journal_in("original")));
-  ASSERT_TRUE(remember_directory(journal_in("original")));
+  EXPECT_FALSE(has_claimed_tikv_database(journal_in("original"), "hanse/a/"));
+  ASSERT_TRUE(claim_tikv_database(journal_in("original"), "hanse/a/"));
   fs::copy(root.path() / "original", root.path() / "copy");
   fs::rename(root.path() / "original", root.path() / "renamed");
-  EXPECT_TRUE(is_remembered_directory(journal_in("renamed")));
-  EXPECT_FALSE(is_remembered_directory(journal_in("copy")));
+  for (const char* prefix : {"hanse/a/", "hanse/b/"}) ASSERT_TRUE(claim_tikv_database(journal_in("copy"), prefix));
+  EXPECT_TRUE(has_claimed_tikv_database(journal_in("renamed"), "hanse/a/"));
+  EXPECT_FALSE(has_claimed_tikv_database(journal_in("renamed"), "hanse/b/"));
+  EXPECT_FALSE(has_claimed_tikv_database(journal_in("copy"), "hanse/a/"));
+  EXPECT_TRUE(has_claimed_tikv_database(journal_in("copy"), "hanse/b/"));
 }
 
 TEST(OpenStore, ADamagedStoreIsSetAsideAndTheNodeKnowsThatItsVotesAreLost) {

@@ -15,14 +15,15 @@ namespace hanse::node {
 namespace {
 
 std::string parent_of(const std::string& folder) { return std::filesystem::path(folder).parent_path(); }
-std::string directory_id_file(const std::string& folder) { return parent_of(folder) + "/directory-id"; }
+// Has a line "PREFIX DIRECTORY_ID" for each database.
+std::string claims_file(const std::string& folder) { return parent_of(folder) + "/tikv-databases"; }
 
 // Device numbers can change at a boot, so the birth time separates equal inode numbers of two file systems.
 std::string directory_id(const std::string& folder) {
   struct statx status = {};
   if (::statx(AT_FDCWD, parent_of(folder).c_str(), 0, STATX_INO | STATX_BTIME, &status) != 0) return "";
   if ((status.stx_mask & STATX_BTIME) == 0) status.stx_btime = {};
-  return fmt::format("{} {}.{:09}\n", status.stx_ino, status.stx_btime.tv_sec, status.stx_btime.tv_nsec);
+  return fmt::format("{} {}.{:09}", status.stx_ino, status.stx_btime.tv_sec, status.stx_btime.tv_nsec);
 }
 
 }  // namespace
@@ -50,14 +51,16 @@ Result<void> remember_store(const std::string& folder) {
   return write_small_file(folder + ".identity", store_identity(folder), kPublicMode, false);
 }
 
-Result<void> remember_directory(const std::string& folder) {
-  if (is_remembered_directory(folder)) return {};
-  return write_small_file(directory_id_file(folder), directory_id(folder), kPublicMode);
+Result<void> claim_tikv_database(const std::string& folder, std::string_view prefix) {
+  const std::string file = claims_file(folder);
+  const std::string claims = path_exists(file) ? TRY(read_small_file(file)) : "";
+  if (claims.contains(fmt::format("{} ", prefix))) return {};
+  return write_small_file(file, fmt::format("{}{} {}\n", claims, prefix, directory_id(folder)), kPublicMode);
 }
 
-bool is_remembered_directory(const std::string& folder) {
+bool has_claimed_tikv_database(const std::string& folder, std::string_view prefix) {
   const std::string id = directory_id(folder);
-  return !id.empty() && read_small_file(directory_id_file(folder)).value_or("") == id;
+  return !id.empty() && read_small_file(claims_file(folder)).value_or("").contains(fmt::format("{} {}\n", prefix, id));
 }
 
 }  // namespace hanse::node

@@ -19,11 +19,12 @@ bool may_be_copy(const std::string& folder);
 // Records the database's identity in a file next to `folder`. Errors: io.
 Result<void> remember_store(const std::string& folder);
 
-// Records that the ledger in TiKV was created or served from the directory that contains `folder`. Errors: io.
-Result<void> remember_directory(const std::string& folder);
+// Records that the TiKV database under `prefix` belongs to the directory that contains `folder`. A copy of a directory
+// inherits its records, and cannot claim those databases. Errors: io.
+Result<void> claim_tikv_database(const std::string& folder, std::string_view prefix);
 
-// Returns true if the directory that contains `folder` is the one that remember_directory() saw, and not a copy of its
-// files. It may have been renamed, and the machine may have booted. A clone of the whole disk also passes.
-bool is_remembered_directory(const std::string& folder);
+// Returns true if this directory claimed the database. It may have been renamed since, and the machine may have
+// booted. A clone of the whole disk also passes.
+bool has_claimed_tikv_database(const std::string& folder, std::string_view prefix);
 
 }  // namespace hanse::node

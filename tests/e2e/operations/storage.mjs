@@ -119,7 +119,8 @@ export const storageProcedures = {
       const cluster = ['--tikv', await network.server('tikv')], toTikv = node.usesRocksDb;
       await network.stop(node);
       await network.runWithKill('storage', 'move', node.dir, '--to', ...(toTikv ? ['tikv', ...cluster] : ['rocksdb']));
-      await network.runWithKill('storage', 'prune', node.dir, ...(toTikv ? [] : cluster));
+      // An earlier rollback may have replaced the node's directories with copies.
+      await network.runWithKill('storage', 'prune', node.dir, '--only-copy', ...(toTikv ? [] : cluster));
       await network.start(node);
     },
   },

@@ -48,7 +48,7 @@ export async function move(chain, cluster) {
   const laterCopy = join(chain.dir, '../later-copy');
   cpSync(folder, laterCopy, { recursive: true });
   await chain.jsonLater('storage', 'move', laterCopy, '--to', 'rocksdb');
-  expectOutput(/may be a copy/, 'storage', 'prune', laterCopy, ...clusterOptions(cluster));
+  expectOutput(/may belong to another directory/, 'storage', 'prune', laterCopy, ...clusterOptions(cluster));
   await start(chain);
   await expectAnswers(url, top, answers);
   expectOutput(/a running node has it open/, 'storage', 'prune', laterCopy, '--only-copy', ...clusterOptions(cluster));
@@ -212,7 +212,7 @@ export async function removal(chain, cluster) {
   cpSync(folder, currentCopy, { recursive: true });
   for (const one of [copy, currentCopy, folder]) await chain.jsonLater('group', 'remove', one, 'trade', '--force');
   expectOutput(/may be in use/, 'storage', 'prune', copy, '--only-copy', ...pruneTrade);
-  expectOutput(/may be a copy/, 'storage', 'prune', currentCopy, ...pruneTrade);
+  expectOutput(/may belong to another directory/, 'storage', 'prune', currentCopy, ...pruneTrade);
   const prune = async (...args) => (await chain.jsonLater('storage', 'prune', folder, ...args)).deleted.length;
   const counts = [await prune(), await prune(...pruneTrade), await prune(...pruneTrade)];
   assert(counts.join() === '0,1,0', `pruning deleted ${counts} databases`);
@@ -224,7 +224,14 @@ export async function removal(chain, cluster) {
   await chain.jsonLater('backup', folder, join(chain.dir, '../backup'));
   rmSync(journalOf(currentCopy), { recursive: true });
   await chain.jsonLater('restore', join(chain.dir, '../backup'), currentCopy, '--replace-tikv');
-  expectOutput(/a running node has it open/, 'storage', 'prune', currentCopy);
+  expectOutput(/a running node has it open/, 'storage', 'prune', currentCopy, '--only-copy');
+  await stop(chain);
+  expectOutput(/may belong to another directory/, 'storage', 'prune', currentCopy);
+  await start(chain);   // The original's database becomes the current one again.
+  await stop(chain);
+  expectOutput(/may belong to another directory/, 'storage', 'prune', folder);
+  assert(await prune('--only-copy') === 1, "the copy's database was not deleted");
+  await chain.jsonLater('storage', 'verify', folder);
   console.log("a removed group's ledger is deleted only on request, and never from a copy of the node");
 }
 
