@@ -205,6 +205,12 @@ Result<RestoreReport> restore_backup(const std::string& from, const std::string&
   if (node::path_exists(from) || !node::entry_exists(node_folder + "/config.ini")) TRY(check_is_one_backup(from));
   const bool lacks_configuration = options.group.empty() && lacks_configuration_of(from, node_folder);
   if (lacks_configuration) TRY(restore_configuration(from, node_folder, notify));
+  if (!node::entry_exists(node_folder) && node::path_exists(from + "/backup.ini") &&
+      !node::path_exists(from + "/files"))
+    return fail(
+        Code::bad_config,
+        "{} has no configuration, as in backups of release 0.2.0; first copy the node's configuration and keys to {}",
+        from, node_folder);
   const auto config = TRY(restore_target(node_folder));
   if (config.storage == node::StorageEngine::memory)
     return fail(Code::not_supported, "{} stores its blocks in memory; set [storage] engine = rocksdb first",

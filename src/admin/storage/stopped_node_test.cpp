@@ -42,6 +42,13 @@ TEST_F(StoppedNodeStorage, RestoreRejectsSwappedArguments) {
   EXPECT_EQ(rejection_of(restore_backup(node_, folder_.path(), {}, notify_)), Code::bad_request);
 }
 
+TEST_F(StoppedNodeStorage, RestoreToANewDirectoryNamesABackupWithoutConfiguration) {
+  write("backup.ini", "");
+  const auto restored = restore_backup(folder_.path(), at("new"), {}, notify_);
+  ASSERT_FALSE(restored);
+  EXPECT_TRUE(restored.error().text.contains("has no configuration")) << restored.error().text;
+}
+
 TEST_F(StoppedNodeStorage, ALedgerInMemoryHasNoDatabaseToWorkOn) {
   const std::string config = read_small_file(node_ + "/config.ini").value();
   write("chain/node0/config.ini", node::edit_config(config, "config.ini", {{"storage", "engine", "memory"}}).value());
