@@ -44,7 +44,7 @@ Result<node::BackedUpGroups> rebuild_journals(const std::string& node_folder, co
 
 struct PruneOptions {
   std::string removed_group = {};  // If set, all databases of this group are deleted, and no others.
-  bool is_only_copy = false;       // The operator confirms that no other directory of this node needs the ledger.
+  bool is_only_copy = false;       // The operator confirms that no other directory of this node needs the data.
 };
 
 // Deletes the stopped node's databases in TiKV that it no longer uses, and returns their prefixes. A node that has

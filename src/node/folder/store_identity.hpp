@@ -2,6 +2,7 @@
 // Copyright the Hanse authors
 // Tells an ordinary restart from a start on a database that may have been rolled back. A copy of a database has other
 // inodes or change times than the original, and a machine that was restored from a disk snapshot has booted since.
+// Also tells which databases in TiKV belong to a group's directory rather than to a copy of it.
 #pragma once
 
 #include <string>
