@@ -113,11 +113,15 @@ Result<void> check_has_no_other_writer(const node::NodeConfig& config, const nod
 }
 
 // Which database is current depends on which directory of the node opened one last, so the others need this check too.
-Result<void> check_is_claimed(const node::GroupFolder& group, const std::string& prefix) {
-  if (node::has_claimed_tikv_database(group.data_folder, prefix)) return {};
+Result<void> check_is_claimed(const node::GroupFolder& group, const kv::TikvCluster& cluster,
+                              const std::string& prefix) {
+  const std::string writer = TRY(kv::tikv_last_writer(cluster, prefix));
+  const bool has_successor = !writer.empty() && writer != node::directory_id(group.data_folder);
+  if (!has_successor && node::has_claimed_tikv_database(group.data_folder, prefix)) return {};
   return fail(Code::refused,
               "cannot prune: the data of group {} under {} may belong to another directory of this node, because this "
-              "one is a copy, did not write it, or wrote it with an earlier version. If every other directory of this "
+              "one is a copy, was not the last to write it, or wrote it with an earlier version. If every other "
+              "directory of this "
               "node is stopped and will never be needed, add --only-copy",
               group.id, prefix);
 }
@@ -133,7 +137,7 @@ Result<std::vector<std::string>> prune_group(const node::NodeConfig& config, con
     std::erase_if(databases, [&](const kv::TikvDatabase& one) { return one.is_current || one.prefix == in_use; });
   for (const kv::TikvDatabase& database : databases) {
     if (database.is_current) TRY(check_has_no_other_writer(config, group, cluster, database.prefix));
-    if (!is_only_copy) TRY(check_is_claimed(group, database.prefix));
+    if (!is_only_copy) TRY(check_is_claimed(group, cluster, database.prefix));
   }
   if (const auto open = TRY(kv::find_open_tikv_database(cluster, databases)))
     return fail_in_use(group, *open, "a running node has it open");

@@ -18,6 +18,8 @@ std::string parent_of(const std::string& folder) { return std::filesystem::path(
 // Has a line "PREFIX DIRECTORY_ID" for each database.
 std::string claims_file(const std::string& folder) { return parent_of(folder) + "/tikv-databases"; }
 
+}  // namespace
+
 // Device numbers can change at a boot, so the birth time separates equal inode numbers of two file systems.
 std::string directory_id(const std::string& folder) {
   struct statx status = {};
@@ -25,8 +27,6 @@ std::string directory_id(const std::string& folder) {
   if ((status.stx_mask & STATX_BTIME) == 0) status.stx_btime = {};
   return fmt::format("{} {}.{:09}", status.stx_ino, status.stx_btime.tv_sec, status.stx_btime.tv_nsec);
 }
-
-}  // namespace
 
 // RocksDB writes the file IDENTITY only when it creates a database.
 std::string store_identity(const std::string& folder) {

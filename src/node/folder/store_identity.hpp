@@ -20,6 +20,9 @@ bool may_be_copy(const std::string& folder);
 // Records the database's identity in a file next to `folder`. Errors: io.
 Result<void> remember_store(const std::string& folder);
 
+// Identifies the directory that contains `folder`, across renames and boots. Returns an empty string on failure.
+std::string directory_id(const std::string& folder);
+
 // Records that the TiKV database under `prefix` belongs to the directory that contains `folder`. A copy of a directory
 // inherits its records, and cannot claim those databases. Errors: io.
 Result<void> claim_tikv_database(const std::string& folder, std::string_view prefix);

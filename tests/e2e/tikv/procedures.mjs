@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
 // The procedures of docs/operate/tikv.md and its runbooks: moves, backups, archives, lost journals and lost regions.
-import { cpSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { cpSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { accounts, assert, rpc, setKey, sleep, until } from '../harness/chain.mjs';
 import { attempt, said } from '../harness/commands.mjs';
@@ -232,7 +232,19 @@ export async function removal(chain, cluster) {
   expectOutput(/may belong to another directory/, 'storage', 'prune', folder);
   assert(await prune('--only-copy') === 1, "the copy's database was not deleted");
   await chain.jsonLater('storage', 'verify', folder);
-  console.log("a removed group's ledger is deleted only on request, and never from a copy of the node");
+
+  // The node goes on in a copy. The retired directory created the database, but lacks the later blocks.
+  const retired = join(chain.dir, '../retired');
+  renameSync(folder, retired);
+  cpSync(retired, folder, { recursive: true });
+  await start(chain);
+  await pay(chain.web3(0));
+  await stop(chain);
+  rmSync(journalOf(retired), { recursive: true });
+  await chain.jsonLater('restore', join(chain.dir, '../backup'), retired, '--replace-tikv');
+  expectOutput(/may belong to another directory/, 'storage', 'prune', retired);
+  await chain.jsonLater('storage', 'verify', folder);
+  console.log("a removed group's ledger is deleted only on request, and never from a copy or a retired directory of the node");
 }
 
 // Only the mock can be slow or full on demand.

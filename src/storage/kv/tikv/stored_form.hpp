@@ -21,6 +21,7 @@ enum class Space : std::uint8_t { announced = 'a', completed = 'c', rows = 'r' }
 
 // The first bytes of the other cluster keys. They sort after the versions, where no release's sweep looks.
 constexpr std::uint8_t kGapsSpace = 'v', kHoldsSpace = 'w', kPiecesSpace = 'x', kHeartbeatSpace = 'y';
+constexpr std::uint8_t kWriterSpace = 'z';
 
 // A decoded cluster key: batch `sequence` set or erased `key`.
 struct Version {

@@ -25,6 +25,8 @@ struct TikvDatabase {
 Result<std::vector<TikvDatabase>> tikv_databases(const TikvCluster& cluster, const std::string& owner);
 // Returns the sequence number of the last batch that any process has started to flush to the database.
 Result<std::uint64_t> tikv_announced_batch(const TikvCluster& cluster, const std::string& prefix);
+// Returns TikvOptions::writer of the last process that has flushed with that option, or an empty string.
+Result<std::string> tikv_last_writer(const TikvCluster& cluster, const std::string& prefix);
 // Watches the databases for `period`, and returns the prefix of one that a process has open. An idle process is seen
 // every 10 s.
 Result<std::optional<std::string>> find_open_tikv_database(const TikvCluster& cluster,

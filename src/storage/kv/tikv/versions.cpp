@@ -131,8 +131,13 @@ Result<void> put_heartbeat(const Client& client) {
   return client.put({&row, 1});
 }
 
-Result<Bytes> read_heartbeat(const Client& client) {
-  const RawRange range{{kHeartbeatSpace}, {kHeartbeatSpace + 1}};
+Result<void> put_writer(const Client& client, std::string_view writer) {
+  const RawRow row{{kWriterSpace}, Bytes(writer.begin(), writer.end())};
+  return client.put({&row, 1});
+}
+
+Result<Bytes> read_single_row(const Client& client, std::uint8_t space) {
+  const RawRange range{{space}, successor(Bytes{space})};
   const auto rows = TRY(client.scan({&range, 1}, 1, Fetch::rows));
   return rows.empty() ? Bytes() : rows.front().value;
 }

@@ -42,7 +42,9 @@ Result<void> put_mark(const Client& client, Space space, Sequence sequence);
 
 // Shows other processes that a database without writes is open. Each call stores a different value.
 Result<void> put_heartbeat(const Client& client);
-Result<Bytes> read_heartbeat(const Client& client);  // Empty if there has never been one.
+Result<void> put_writer(const Client& client, std::string_view writer);
+// Returns the value in kHeartbeatSpace or kWriterSpace, which is empty if it has never been written.
+Result<Bytes> read_single_row(const Client& client, std::uint8_t space);
 
 Result<std::vector<Gap>> read_gaps(const Client& client);
 Result<void> put_gap(const Client& client, const Gap& gap);
