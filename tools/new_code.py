@@ -25,6 +25,12 @@ def has_base(root: pathlib.Path) -> bool:
     return git(root, "cat-file", "-e", f"{BASE}^{{commit}}").returncode == 0
 
 
+def is_unchanged_since(root: pathlib.Path, commit: str, paths: list[str]) -> bool:
+    """Returns false also if the history lacks the commit."""
+    untracked = git(root, "ls-files", "-o", "--exclude-standard", "--", *paths).stdout
+    return not untracked and git(root, "diff", "--quiet", commit, "--", *paths).returncode == 0
+
+
 @functools.cache
 def moved_tree(root: pathlib.Path, commit: str = BASE) -> str:
     """Returns a tree with the files of `commit`, also under each path that they were moved to since.
