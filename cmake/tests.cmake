@@ -197,6 +197,7 @@ if(TARGET hanse)
   hanse_system_test(projects ${CMAKE_SOURCE_DIR}/tests/console/projects.mjs)
   hanse_system_test(packaging ${Python3_EXECUTABLE} ${CMAKE_SOURCE_DIR}/packaging/packaging_test)
   hanse_system_test(demo ${CMAKE_SOURCE_DIR}/tests/demo/run --txs 500)
+  set_tests_properties(system/demo PROPERTIES ENVIRONMENT HANSE=$<TARGET_FILE:hanse>)   # with a user's timeouts
   set_tests_properties(system/deploy system/encryption system/fisco system/manual system/random-operations system/released
                        system/tikv PROPERTIES COST 500)
 endif()
