@@ -5,7 +5,7 @@ import assert from 'node:assert/strict';
 import { X509Certificate } from 'node:crypto';
 import { readdirSync } from 'node:fs';
 import { request } from 'node:https';
-import { rpc } from '../../e2e/harness/chain.mjs';
+import { rpc, until } from '../../e2e/harness/chain.mjs';
 import { runInterrupted } from '../../e2e/harness/interrupt.mjs';
 import { json, kNative, portOptions, read, run, waitForSync, write } from './workspace.mjs';
 
@@ -78,6 +78,7 @@ const certificates = {
   async resume() {
     assert.deepEqual([await isServed('payments'), await isServed('supplier'), await isServed('auditor')], [true, false, true]);
     run('certificate revoke bank-a auditor');
+    await until('the node reloads its revocation list', 10_000, async () => !await isServed('auditor'));
     assert.deepEqual([await isServed('payments'), await isServed('supplier'), await isServed('auditor')], [true, false, false]);
     run('client issue bank-a pending-client/sdk.csr issued');
     run('certificate renew bank-a');
