@@ -45,7 +45,7 @@ const kServer = /hanse (dev|chaincode run)\b/;
 // These commands only read, and a node that is catching up may need a moment to give the documented result.
 const kRepeatable = /^hanse (chain status|chaincode query) .*$/;
 const kTimeoutMs = option('timeout-ms', 120_000);
-const kInheritedVariable = /^(PATH|JAVA_HOME|CARGO_\w+|RUSTUP_\w+)$/;
+const kInheritedVariable = /^(PATH|\w+SAN_OPTIONS|JAVA_HOME|CARGO_\w+|RUSTUP_\w+)$/;
 
 const read = (...path) => readFileSync(join(...path), 'utf8');
 const linesOf = text => text.split('\n').map(line => line.trim().replace(/\s+/g, ' ')).filter(Boolean);
