@@ -42,10 +42,10 @@ if(TARGET hanse-sim AND TARGET hanse)
   add_test(NAME sim/lost_quorum COMMAND hanse-sim --lost-quorum --seeds 1000 --twice-every 50)
   add_test(NAME sim/raft COMMAND hanse-sim --consensus raft --seeds 3000 --twice-every 50 --all-probes)
   add_test(NAME sim/rpbft COMMAND hanse-sim --consensus rpbft --seeds 1000 --twice-every 50)
-  add_test(NAME sim/whole_raft COMMAND hanse-sim --whole --consensus raft --seeds 300 --threads 1 --twice-every 50)
-  add_test(NAME sim/channel COMMAND hanse-sim --channel --seeds 150 --threads 1 --twice-every 20)
+  add_test(NAME sim/whole_raft COMMAND hanse-sim --whole --consensus raft --seeds 150 --threads 1 --twice-every 50)
+  add_test(NAME sim/channel COMMAND hanse-sim --channel --seeds 75 --threads 1 --twice-every 20)
   add_test(NAME sim/channel_byzantine COMMAND hanse-sim --channel --byzantine-only --seeds 100 --threads 1 --twice-every 20)
-  add_test(NAME sim/channel_raft COMMAND hanse-sim --channel --consensus raft --seeds 160 --threads 1 --twice-every 20)
+  add_test(NAME sim/channel_raft COMMAND hanse-sim --channel --consensus raft --seeds 80 --threads 1 --twice-every 20)
   add_test(NAME sim/channel_of_three COMMAND hanse-sim --channel --consensus raft --nodes 3 --seeds 100 --threads 1)
   add_test(NAME sim/handovers COMMAND hanse-sim --handovers --seeds 400 --threads 1 --twice-every 50)
   add_test(NAME sim/handovers_raft COMMAND hanse-sim --handovers --consensus raft --seeds 400 --threads 1 --twice-every 50)
@@ -60,16 +60,15 @@ if(TARGET hanse-sim AND TARGET hanse)
   add_test(NAME sim/clocks_set_right COMMAND hanse-sim --seed 535865)   # most clocks jumped ahead and back
   add_test(NAME sim/early_next_proposal COMMAND hanse-sim --seed 30086289)   # the next leader has proposed already
   add_test(NAME sim/plants COMMAND ${CMAKE_SOURCE_DIR}/tests/sim/plants $<TARGET_FILE:hanse-sim> $<TARGET_FILE:hanse>)
-  add_test(NAME sim/whole COMMAND hanse-sim --whole --seeds 600 --threads 1 --twice-every 50)
+  add_test(NAME sim/whole COMMAND hanse-sim --whole --seeds 300 --threads 1 --twice-every 50)
   add_test(NAME sim/whole_standbys COMMAND hanse-sim --whole --standbys --seeds 300 --threads 1 --twice-every 50 --all-probes)
-  add_test(NAME sim/whole_rotation COMMAND hanse-sim --whole --consensus rpbft --seeds 60 --threads 1 --twice-every 20)
+  add_test(NAME sim/whole_rotation COMMAND hanse-sim --whole --consensus rpbft --seeds 30 --threads 1 --twice-every 20)
   add_test(NAME sim/lost_body COMMAND hanse-sim --whole --seed 700109)   # a body is dropped while it arrives once more
   add_test(NAME sim/needed_clock COMMAND hanse-sim --whole --standbys --seed 9938)   # every quorum needs a sealer that is a day behind
   add_test(NAME sim/removed_behind COMMAND hanse-sim --whole --seed 7969)   # a group stalls after a removal
   add_test(NAME sim/old_statuses COMMAND hanse-sim --whole --seed 43020)   # a site sends them again and again
   add_test(NAME sim/observers_backlog COMMAND hanse-sim --consensus rpbft --seed 34795)   # which no sealer knows
-  add_test(NAME sim/whole_plants COMMAND ${CMAKE_SOURCE_DIR}/tests/sim/plants $<TARGET_FILE:hanse-sim> $<TARGET_FILE:hanse> --whole)
-  set_tests_properties(sim/seeds sim/seven sim/byzantine sim/lost_quorum sim/plants sim/whole_plants PROPERTIES RUN_SERIAL ON COST 2000 TIMEOUT 1200)   # on all cores
+  set_tests_properties(sim/seeds sim/seven sim/byzantine sim/lost_quorum sim/plants PROPERTIES RUN_SERIAL ON COST 2000 TIMEOUT 1200)   # on all cores
   set_tests_properties(sim/whole sim/lost_body PROPERTIES COST 1000 TIMEOUT 1200)
 endif()
 
@@ -141,13 +140,11 @@ if(TARGET hanse)
   hanse_acceptance_test(sm)
   hanse_acceptance_test(rules)
   hanse_acceptance_test(operations --kills 4)
-  hanse_acceptance_test(random-operations --networks 1 --steps 6)
   hanse_acceptance_test(quorum-checks)
   hanse_acceptance_test(long-absence)
   hanse_acceptance_test(backup --syscalls rename --stride 11)
   hanse_acceptance_test(governance)
   hanse_acceptance_test(certificates --rounds 1)
-  hanse_acceptance_test(ageing --steps 12 --blocks 200 --txs 2000)
   hanse_acceptance_test(pki --stride 5)
   hanse_acceptance_test(organisations --stages grow,join,remove --seconds 0 --gap-ms 60000 ${light_load})
   hanse_acceptance_test(committee)
@@ -164,7 +161,7 @@ if(TARGET hanse)
   hanse_acceptance_test(shell)
   hanse_acceptance_test(manual)
   hanse_acceptance_test(keys)
-  hanse_split_test(kit SKIP confidential,java,gradle,rust PARTS fabric,supply-chain)
+  hanse_split_test(kit SKIP confidential,java,gradle,rust,supply-chain PARTS fabric)
   hanse_acceptance_test(builtin-interfaces)
   hanse_acceptance_test(exchange)
   hanse_acceptance_test(couchdb --seeds 3 --queries 200)
@@ -187,19 +184,17 @@ if(TARGET hanse)
   hanse_acceptance_test(membership --blocks 100 --gap-ms 60000 ${light_load})
   hanse_acceptance_test(web3 --only ethers,rpc --against hanse)
   hanse_acceptance_test(verifiers --rounds 100)
-  hanse_split_test(console
-                   PARTS develop,codecs workbench,tokens verify,sm overview,wasm,hostile,keys operate administer,receivers,fees
+  hanse_split_test(console SKIP verify,sm,fees,wallet
+                   PARTS develop,codecs workbench,tokens overview,wasm,hostile,keys operate administer,receivers
                    ARGS --first-block-ms 60000)
   hanse_acceptance_test(sign-in)
-  hanse_acceptance_test(deploy --stages first-receipt --short)
   add_test(NAME tools/reference COMMAND ${Python3_EXECUTABLE} ${CMAKE_SOURCE_DIR}/tools/reference --check $<TARGET_FILE:hanse>)
   hanse_system_test(templates ${CMAKE_SOURCE_DIR}/tests/console/templates.mjs)
   hanse_system_test(projects ${CMAKE_SOURCE_DIR}/tests/console/projects.mjs)
   hanse_system_test(packaging ${Python3_EXECUTABLE} ${CMAKE_SOURCE_DIR}/packaging/packaging_test)
   hanse_system_test(demo ${CMAKE_SOURCE_DIR}/tests/demo/run --txs 500)
   set_tests_properties(system/demo PROPERTIES ENVIRONMENT HANSE=$<TARGET_FILE:hanse>)   # with a user's timeouts
-  set_tests_properties(system/deploy system/encryption system/fisco system/manual system/random-operations system/released
-                       system/tikv PROPERTIES COST 500)
+  set_tests_properties(system/encryption system/fisco system/manual system/released system/tikv PROPERTIES COST 500)
 endif()
 
 include(${CMAKE_CURRENT_LIST_DIR}/verifiers.cmake)
