@@ -17,7 +17,7 @@ namespace hanse::kv {
 
 struct TikvOptions {
   StoreMemory memory = {};
-  std::string owner = {};  // If set, this becomes the owner's current database.
+  std::string owner = {};   // If set, this becomes the owner's current database.
   std::string writer = {};  // If set, the first flush records it for tikv_last_writer().
   Log log = {};
   bool filters_keys = false;  // Scans the keys in the background, so that reads of absent keys need no request.
