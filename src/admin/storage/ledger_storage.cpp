@@ -116,13 +116,12 @@ Result<void> check_has_no_other_writer(const node::NodeConfig& config, const nod
 Result<void> check_is_claimed(const node::GroupFolder& group, const kv::TikvCluster& cluster,
                               const std::string& prefix) {
   const std::string writer = TRY(kv::tikv_last_writer(cluster, prefix));
-  const bool has_successor = !writer.empty() && writer != node::directory_id(group.data_folder);
-  if (!has_successor && node::has_claimed_tikv_database(group.data_folder, prefix)) return {};
+  const bool is_last_writer = writer != node::kUnknownTikvWriter && writer == node::tikv_writer_id(group.data_folder);
+  if ((writer.empty() || is_last_writer) && node::has_claimed_tikv_database(group.data_folder, prefix)) return {};
   return fail(Code::refused,
               "cannot prune: the data of group {} under {} may belong to another directory of this node, because this "
-              "one is a copy, was not the last to write it, or wrote it with an earlier version. If every other "
-              "directory of this "
-              "node is stopped and will never be needed, add --only-copy",
+              "one is a copy, was not the last to write it, or wrote it with an earlier version or before the machine "
+              "booted. If every other directory of this node is stopped and will never be needed, add --only-copy",
               group.id, prefix);
 }
 

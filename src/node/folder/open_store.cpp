@@ -65,8 +65,9 @@ Result<void> begin_again(const StorePlace& place) {
 
 // The journal has a quarter of the database's memory.
 kv::TikvOptions tikv_options(const StorePlace& place) {
-  return {
-      {3 * place.memory.cache_bytes, 3 * place.memory.write_buffer_bytes}, owner_of(place), directory_id(place.folder)};
+  return {.memory = {3 * place.memory.cache_bytes, 3 * place.memory.write_buffer_bytes},
+          .owner = owner_of(place),
+          .writer = tikv_writer_id(place.folder)};
 }
 
 Result<void> replace_lost(const StorePlace& place, const Log& log) {

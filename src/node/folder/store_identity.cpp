@@ -18,7 +18,11 @@ std::string parent_of(const std::string& folder) { return std::filesystem::path(
 // Has a line "PREFIX DIRECTORY_ID" for each database.
 std::string claims_file(const std::string& folder) { return parent_of(folder) + "/tikv-databases"; }
 
-}  // namespace
+std::string read_boot_id() {
+  std::string boot_id;
+  std::ifstream("/proc/sys/kernel/random/boot_id") >> boot_id;
+  return boot_id;
+}
 
 // Device numbers can change at a boot, so the birth time separates equal inode numbers of two file systems.
 std::string directory_id(const std::string& folder) {
@@ -28,10 +32,11 @@ std::string directory_id(const std::string& folder) {
   return fmt::format("{} {}.{:09}", status.stx_ino, status.stx_btime.tv_sec, status.stx_btime.tv_nsec);
 }
 
+}  // namespace
+
 // RocksDB writes the file IDENTITY only when it creates a database.
 std::string store_identity(const std::string& folder) {
-  std::string boot_id;
-  std::ifstream("/proc/sys/kernel/random/boot_id") >> boot_id;
+  const std::string boot_id = read_boot_id();
   struct stat file = {};
   const std::string encrypted = folder + "/IDENTITY.enc";
   const std::string path = path_exists(encrypted) ? encrypted : folder + "/IDENTITY";
@@ -49,6 +54,13 @@ bool may_be_copy(const std::string& folder) {
 // If the file is lost, the next start only takes longer, so it is not synced.
 Result<void> remember_store(const std::string& folder) {
   return write_small_file(folder + ".identity", store_identity(folder), kPublicMode, false);
+}
+
+std::string tikv_writer_id(const std::string& folder) {
+  const std::string boot_id = read_boot_id();
+  struct stat directory = {};
+  if (boot_id.empty() || ::stat(parent_of(folder).c_str(), &directory) != 0) return std::string(kUnknownTikvWriter);
+  return fmt::format("{} {} {}", boot_id, directory.st_dev, directory_id(folder));
 }
 
 Result<void> claim_tikv_database(const std::string& folder, std::string_view prefix) {

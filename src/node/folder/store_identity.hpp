@@ -6,6 +6,7 @@
 #pragma once
 
 #include <string>
+#include <string_view>
 
 #include "base/result.hpp"
 
@@ -20,8 +21,11 @@ bool may_be_copy(const std::string& folder);
 // Records the database's identity in a file next to `folder`. Errors: io.
 Result<void> remember_store(const std::string& folder);
 
-// Identifies the directory that contains `folder`, across renames and boots. Returns an empty string on failure.
-std::string directory_id(const std::string& folder);
+inline constexpr std::string_view kUnknownTikvWriter = "unknown";
+
+// Identifies the directory that contains `folder` until the machine boots, so that a clone of the disk has another ID.
+// Returns kUnknownTikvWriter if a fact is missing.
+std::string tikv_writer_id(const std::string& folder);
 
 // Records that the TiKV database under `prefix` belongs to the directory that contains `folder`. A copy of a directory
 // inherits its records, and cannot claim those databases. Errors: io.

@@ -1,10 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
 // The procedures of docs/operate/tikv.md and its runbooks: moves, backups, archives, lost journals and lost regions.
+import { spawnSync } from 'node:child_process';
+import { randomUUID } from 'node:crypto';
 import { cpSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { accounts, assert, rpc, setKey, sleep, until } from '../harness/chain.mjs';
+import { accounts, assert, hanse, rpc, setKey, sleep, until } from '../harness/chain.mjs';
 import { attempt, said } from '../harness/commands.mjs';
+import { skip } from '../harness/runner.mjs';
 import { editFile } from '../harness/site/heavy.mjs';
 import { payer } from '../harness/site/max.mjs';
 import { clusterKey } from '../harness/site/tikv.mjs';
@@ -195,6 +198,17 @@ export async function members(chain, cluster) {
   console.log('members on TiKV recovered from lost journals and a lost quorum, and joined by snapshot');
 }
 
+// A clone of the disk has the same files and inodes, on a machine with another boot ID.
+function expectRefusalOnClone(chain, ...args) {
+  const bootId = join(chain.dir, '../boot-id');
+  writeFileSync(bootId, `${randomUUID()}\n`);
+  const script = 'mount --bind "$0" /proc/sys/kernel/random/boot_id && exec "$@"';
+  const onClone = (...command) => spawnSync('unshare', ['--map-root-user', '--mount', 'sh', '-c', script, bootId, ...command], { encoding: 'utf8' });
+  if (onClone('true').status !== 0) return skip('pruning from a clone of the disk', 'cannot create a mount namespace');
+  const { stdout, stderr } = onClone(hanse, ...args);
+  assert(/may belong to another directory/.test(stderr), `on a clone of the disk: ${stdout}${stderr}`);
+}
+
 export async function removal(chain, cluster) {
   const folder = nodeFolder(chain, 0), copy = join(chain.dir, '../copy'), pruneTrade = ['--removed-group', 'trade'];
   await moveToTikv(chain, folder, cluster);
@@ -213,6 +227,7 @@ export async function removal(chain, cluster) {
   for (const one of [copy, currentCopy, folder]) await chain.jsonLater('group', 'remove', one, 'trade', '--force');
   expectOutput(/may be in use/, 'storage', 'prune', copy, '--only-copy', ...pruneTrade);
   expectOutput(/may belong to another directory/, 'storage', 'prune', currentCopy, ...pruneTrade);
+  expectRefusalOnClone(chain, 'storage', 'prune', folder, ...pruneTrade);
   const prune = async (...args) => (await chain.jsonLater('storage', 'prune', folder, ...args)).deleted.length;
   const counts = [await prune(), await prune(...pruneTrade), await prune(...pruneTrade)];
   assert(counts.join() === '0,1,0', `pruning deleted ${counts} databases`);
@@ -244,7 +259,7 @@ export async function removal(chain, cluster) {
   await chain.jsonLater('restore', join(chain.dir, '../backup'), retired, '--replace-tikv');
   expectOutput(/may belong to another directory/, 'storage', 'prune', retired);
   await chain.jsonLater('storage', 'verify', folder);
-  console.log("a removed group's ledger is deleted only on request, and never from a copy or a retired directory of the node");
+  console.log("a removed group's ledger is deleted only on request, and never from a copy, a clone or a retired directory of the node");
 }
 
 // Only the mock can be slow or full on demand.
