@@ -3,7 +3,8 @@
 // Copyright the Hanse authors
 // Sites of the Pro form lose and gain services under load, and nobody misses them. Sessions outlive the node behind them,
 // wrong settings are named, and sites agree with Air nodes under faults.
-//   --stages turns,sessions,nodes,mistakes,mixed   --wait-ms 1000 --pause-ms 500: the bounds   --rate 1000   --txs 100000
+//   --stages turns,sessions,nodes,mistakes,mixed   --wait-ms 1000 --pause-ms 500: the bounds   --txs 100000
+//   --rate N   transactions per second: 1000 in turns and 2000 in mixed; use 50 under TSan
 import { spawn, spawnSync } from 'node:child_process';
 import { cpSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -187,7 +188,7 @@ async function mixed(chain) {
   const [struck, entry] = [2, 3].map(i => siteOf(chain, i)), targets = [air[1], ...Object.values(struck), entry.gateway0, entry.gateway1, entry.rpc0];
   await allReady(Object.values(entry));
   let isOver = false, count = 0;
-  const load = chain.jsonLater('bench', 'erc20', '--rpc', `${chain.web3(0)},${urlOf(entry.rpc1)}`, '--txs', String(txs), '--rate', '2000').finally(() => { isOver = true; });
+  const load = chain.jsonLater('bench', 'erc20', '--rpc', `${chain.web3(0)},${urlOf(entry.rpc1)}`, '--txs', String(txs), '--rate', String(option('rate', 2000))).finally(() => { isOver = true; });
   load.catch(() => {});
   for (; !isOver; count++) await Object.values(faults)[random.below(3)](chain, targets[random.below(targets.length)], random.between(100, 1200));
   assert((await load).committed === txs, 'not every transaction was committed');
