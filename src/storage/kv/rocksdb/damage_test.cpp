@@ -74,15 +74,10 @@ Opened open_and_read(const Files& files) {
 class AFlippedBit : public testing::TestWithParam<const char*> {};
 INSTANTIATE_TEST_SUITE_P(Of, AFlippedBit, testing::Values("MANIFEST", ".log", ".sst", "CURRENT"));
 
-TEST_P(AFlippedBit, IsNamedOrHarmless) {
-  std::string rows;
-  const Files files = filled_disk(rows);
-  const std::string name = file_named(files, GetParam());
-  ASSERT_FALSE(name.empty());
+void flip_bits(const Files& files, const std::string& name, const std::string& rows, int& noticed) {
   const std::string base = name.substr(name.rfind('/') + 1);
   const std::size_t size = files.at(name).size();
-  int noticed = 0;
-  for (std::size_t at = 0; at < size && !HasFatalFailure(); at += at + 700 < size ? 5 : 1) {   // all of what is special
+  for (std::size_t at = 0; at < size; at += at + 700 < size ? 5 : 1) {  // all of what is special
     Files damaged = files;
     damaged[name][at] = static_cast<char>(damaged[name][at] ^ (1 << at % 8));
     const Opened opened = open_and_read(damaged);
@@ -96,6 +91,15 @@ TEST_P(AFlippedBit, IsNamedOrHarmless) {
     ASSERT_NE(opened.error.text.find(base), std::string::npos);
     ASSERT_EQ(opened.error.text.find('\n'), std::string::npos);
   }
+}
+
+// The files are copied from an open store, so the newest one of a kind may not be in use yet.
+TEST_P(AFlippedBit, IsNamedOrHarmless) {
+  std::string rows;
+  const Files files = filled_disk(rows);
+  int noticed = 0;
+  for (const auto& [name, data] : files)
+    if (name.contains(GetParam())) flip_bits(files, name, rows, noticed);
   EXPECT_GT(noticed, 0);
 }
 
