@@ -94,8 +94,8 @@ auto fail_in_use(const node::GroupFolder& group, const std::string& prefix, std:
 
 // A copy of a node's directory has the same keys, so the cluster's current database may belong to the original. It
 // may be deleted only if it has nothing that this directory did not write.
-Result<void> check_has_no_other_writer(const node::NodeConfig& config, const node::GroupFolder& group,
-                                       const kv::TikvCluster& cluster, const std::string& prefix) {
+Result<void> check_has_all_writes(const node::NodeConfig& config, const node::GroupFolder& group,
+                                  const kv::TikvCluster& cluster, const std::string& prefix) {
   const std::string file = former_position_file(group);
   const bool is_on_tikv = config.storage == node::StorageEngine::tikv;
   const std::string record = is_on_tikv ? TRY(journal_position(group)) : read_small_file(file).value_or("");
@@ -113,15 +113,14 @@ Result<void> check_has_no_other_writer(const node::NodeConfig& config, const nod
 }
 
 // Which database is current depends on which directory of the node opened one last, so the others need this check too.
-Result<void> check_is_claimed(const node::GroupFolder& group, const kv::TikvCluster& cluster,
-                              const std::string& prefix) {
-  const std::string writer = TRY(kv::tikv_last_writer(cluster, prefix));
-  const bool is_last_writer = writer != node::kUnknownTikvWriter && writer == node::tikv_writer_id(group.data_folder);
-  if ((writer.empty() || is_last_writer) && node::has_claimed_tikv_database(group.data_folder, prefix)) return {};
+Result<void> check_is_only_writer(const node::GroupFolder& group, const kv::TikvCluster& cluster,
+                                  const std::string& prefix) {
+  const std::string writer = TRY(kv::tikv_only_writer(cluster, prefix));
+  if (!writer.empty() && writer == node::tikv_writer_id(group.data_folder)) return {};
   return fail(Code::refused,
-              "cannot prune: the data of group {} under {} may belong to another directory of this node, because this "
-              "one is a copy, was not the last to write it, or wrote it with an earlier version or before the machine "
-              "booted. If every other directory of this node is stopped and will never be needed, add --only-copy",
+              "cannot prune: the data of group {} under {} may belong to another directory of this node. It was not "
+              "all written from this directory since the machine booted, or an earlier version or a rebuilt journal "
+              "wrote to it. If every other directory of this node is stopped and will never be needed, add --only-copy",
               group.id, prefix);
 }
 
@@ -135,8 +134,8 @@ Result<std::vector<std::string>> prune_group(const node::NodeConfig& config, con
   if (config.storage == node::StorageEngine::tikv && group.status != node::GroupStatus::removed)
     std::erase_if(databases, [&](const kv::TikvDatabase& one) { return one.is_current || one.prefix == in_use; });
   for (const kv::TikvDatabase& database : databases) {
-    if (database.is_current) TRY(check_has_no_other_writer(config, group, cluster, database.prefix));
-    if (!is_only_copy) TRY(check_is_claimed(group, cluster, database.prefix));
+    if (database.is_current) TRY(check_has_all_writes(config, group, cluster, database.prefix));
+    if (!is_only_copy) TRY(check_is_only_writer(group, cluster, database.prefix));
   }
   if (const auto open = TRY(kv::find_open_tikv_database(cluster, databases)))
     return fail_in_use(group, *open, "a running node has it open");

@@ -35,8 +35,6 @@ Result<std::unique_ptr<kv::KvStore>> create_store(const StorePlace& place) {
   auto local = TRY(kv::open_rocksdb(place.folder));
   if (!place.tikv) return local;
   TRY(kv::begin_tikv_database(cluster_of(*place.tikv), *local, owner_of(place)));
-  const auto prefix = TRY(kv::tikv_prefix(*local));
-  TRY(claim_tikv_database(place.folder, prefix));
   return kv::open_tikv(cluster_of(*place.tikv), std::move(local), {.writer = tikv_writer_id(place.folder)});
 }
 

@@ -166,11 +166,7 @@ Result<std::unique_ptr<kv::KvStore>> served_store(const StorePlace& place, std::
   kv::TikvOptions options = tikv_options(place);
   options.log = log;
   options.filters_keys = true;
-  const kv::KvStore& journal = *local;  // An empty one gets its prefix as the database is opened.
-  auto store = TRY(kv::open_tikv(cluster_of(*place.tikv), std::move(local), options));
-  const auto prefix = TRY(kv::tikv_prefix(journal));
-  TRY(claim_tikv_database(place.folder, prefix));
-  return store;
+  return kv::open_tikv(cluster_of(*place.tikv), std::move(local), options);
 }
 
 Result<std::unique_ptr<ledger::Ledger>> open_ledger_at(const StorePlace& place) {

@@ -114,15 +114,12 @@ TEST(OpenStore, TellsACopiedDirectoryFromARenamedOne) {
   const TemporaryFolder root("directories");
   const auto journal_in = [&](const char* name) { return (root.path() / name / "journal").string(); };
   fs::create_directory(root.path() / "original");
-  EXPECT_FALSE(has_claimed_tikv_database(journal_in("original"), "hanse/a/"));
-  ASSERT_TRUE(claim_tikv_database(journal_in("original"), "hanse/a/"));
+  const std::string original = tikv_writer_id(journal_in("original"));
   fs::copy(root.path() / "original", root.path() / "copy");
   fs::rename(root.path() / "original", root.path() / "renamed");
-  for (const char* prefix : {"hanse/a/", "hanse/b/"}) ASSERT_TRUE(claim_tikv_database(journal_in("copy"), prefix));
-  EXPECT_TRUE(has_claimed_tikv_database(journal_in("renamed"), "hanse/a/"));
-  EXPECT_FALSE(has_claimed_tikv_database(journal_in("renamed"), "hanse/b/"));
-  EXPECT_FALSE(has_claimed_tikv_database(journal_in("copy"), "hanse/a/"));
-  EXPECT_TRUE(has_claimed_tikv_database(journal_in("copy"), "hanse/b/"));
+  EXPECT_EQ(tikv_writer_id(journal_in("renamed")), original);
+  EXPECT_NE(tikv_writer_id(journal_in("copy")), original);
+  EXPECT_EQ(tikv_writer_id(journal_in("missing")), "");
 }
 
 TEST(OpenStore, ADamagedStoreIsSetAsideAndTheNodeKnowsThatItsVotesAreLost) {

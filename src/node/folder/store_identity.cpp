@@ -14,22 +14,10 @@
 namespace hanse::node {
 namespace {
 
-std::string parent_of(const std::string& folder) { return std::filesystem::path(folder).parent_path(); }
-// Has a line "PREFIX DIRECTORY_ID" for each database.
-std::string claims_file(const std::string& folder) { return parent_of(folder) + "/tikv-databases"; }
-
 std::string read_boot_id() {
   std::string boot_id;
   std::ifstream("/proc/sys/kernel/random/boot_id") >> boot_id;
   return boot_id;
-}
-
-// Device numbers can change at a boot, so the birth time separates equal inode numbers of two file systems.
-std::string directory_id(const std::string& folder) {
-  struct statx status = {};
-  if (::statx(AT_FDCWD, parent_of(folder).c_str(), 0, STATX_INO | STATX_BTIME, &status) != 0) return "";
-  if ((status.stx_mask & STATX_BTIME) == 0) status.stx_btime = {};
-  return fmt::format("{} {}.{:09}", status.stx_ino, status.stx_btime.tv_sec, status.stx_btime.tv_nsec);
 }
 
 }  // namespace
@@ -56,23 +44,14 @@ Result<void> remember_store(const std::string& folder) {
   return write_small_file(folder + ".identity", store_identity(folder), kPublicMode, false);
 }
 
+// The birth time separates a directory from a later one that reuses its inode.
 std::string tikv_writer_id(const std::string& folder) {
-  const std::string boot_id = read_boot_id();
-  struct stat directory = {};
-  if (boot_id.empty() || ::stat(parent_of(folder).c_str(), &directory) != 0) return std::string(kUnknownTikvWriter);
-  return fmt::format("{} {} {}", boot_id, directory.st_dev, directory_id(folder));
-}
-
-Result<void> claim_tikv_database(const std::string& folder, std::string_view prefix) {
-  const std::string file = claims_file(folder);
-  const std::string claims = path_exists(file) ? TRY(read_small_file(file)) : "";
-  if (claims.contains(fmt::format("{} ", prefix))) return {};
-  return write_small_file(file, fmt::format("{}{} {}\n", claims, prefix, directory_id(folder)), kPublicMode);
-}
-
-bool has_claimed_tikv_database(const std::string& folder, std::string_view prefix) {
-  const std::string id = directory_id(folder);
-  return !id.empty() && read_small_file(claims_file(folder)).value_or("").contains(fmt::format("{} {}\n", prefix, id));
+  const std::string boot_id = read_boot_id(), directory = std::filesystem::path(folder).parent_path();
+  struct statx status = {};
+  if (boot_id.empty() || ::statx(AT_FDCWD, directory.c_str(), 0, STATX_INO | STATX_BTIME, &status) != 0) return "";
+  if ((status.stx_mask & STATX_BTIME) == 0) status.stx_btime = {};
+  return fmt::format("{} {}:{} {} {}.{:09}", boot_id, status.stx_dev_major, status.stx_dev_minor, status.stx_ino,
+                     status.stx_btime.tv_sec, status.stx_btime.tv_nsec);
 }
 
 }  // namespace hanse::node

@@ -6,7 +6,6 @@
 #pragma once
 
 #include <string>
-#include <string_view>
 
 #include "base/result.hpp"
 
@@ -21,18 +20,8 @@ bool may_be_copy(const std::string& folder);
 // Records the database's identity in a file next to `folder`. Errors: io.
 Result<void> remember_store(const std::string& folder);
 
-inline constexpr std::string_view kUnknownTikvWriter = "unknown";
-
-// Identifies the directory that contains `folder` until the machine boots, so that a clone of the disk has another ID.
-// Returns kUnknownTikvWriter if a fact is missing.
+// Identifies the directory that contains `folder`, or returns "" if a fact is missing. The ID survives a rename, but
+// not a boot, so that a clone of the disk has another ID.
 std::string tikv_writer_id(const std::string& folder);
-
-// Records that the TiKV database under `prefix` belongs to the directory that contains `folder`. A copy of a directory
-// inherits its records, and cannot claim those databases. Errors: io.
-Result<void> claim_tikv_database(const std::string& folder, std::string_view prefix);
-
-// Returns true if this directory claimed the database. It may have been renamed since, and the machine may have
-// booted. A clone of the whole disk also passes.
-bool has_claimed_tikv_database(const std::string& folder, std::string_view prefix);
 
 }  // namespace hanse::node

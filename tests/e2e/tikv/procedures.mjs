@@ -1,10 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
 // The procedures of docs/operate/tikv.md and its runbooks: moves, backups, archives, lost journals and lost regions.
-import { spawnSync } from 'node:child_process';
+import { execFile } from 'node:child_process';
 import { randomUUID } from 'node:crypto';
 import { cpSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { promisify } from 'node:util';
 import { accounts, assert, hanse, rpc, setKey, sleep, until } from '../harness/chain.mjs';
 import { attempt, said } from '../harness/commands.mjs';
 import { skip } from '../harness/runner.mjs';
@@ -144,7 +145,8 @@ export async function alone(chain, cluster) {
   if (cluster.command) expectOutput(/cannot rebuild the journal.*state/, 'storage', 'rebuild-journal', folder);
   expectOutput(/TiKV still has the ledger/, 'restore', aside('backup'), folder);
   await chain.jsonLater('restore', aside('backup'), folder, '--replace-tikv');
-  assert((await chain.jsonLater('storage', 'prune', folder)).deleted.length === 1, 'the replaced database was not deleted');
+  expectOutput(/a rebuilt journal/, 'storage', 'prune', folder);
+  assert((await chain.jsonLater('storage', 'prune', folder, '--only-copy')).deleted.length === 1, 'the replaced database was not deleted');
   await start(chain);
   await expectAnswers(url, backedUp.block_number, backedUpAnswers);
   await pay(url);
@@ -192,21 +194,41 @@ export async function members(chain, cluster) {
   await rejoins();
   assert(/fetched the snapshot/.test(readFileSync(join(folder, 'log/node.log'), 'utf8')), 'the node did not join by snapshot');
   await stop(chain, folder);
-  await chain.jsonLater('storage', 'prune', folder);
+  await chain.jsonLater('storage', 'prune', folder, '--only-copy');
   assert((await databasesOf(chain, folder)).length === 1, 'unused databases are left');
   await chain.jsonLater('storage', 'verify', folder);
   console.log('members on TiKV recovered from lost journals and a lost quorum, and joined by snapshot');
 }
 
 // A clone of the disk has the same files and inodes, on a machine with another boot ID.
-function expectRefusalOnClone(chain, ...args) {
+async function cloneOf(chain) {
   const bootId = join(chain.dir, '../boot-id');
   writeFileSync(bootId, `${randomUUID()}\n`);
   const script = 'mount --bind "$0" /proc/sys/kernel/random/boot_id && exec "$@"';
-  const onClone = (...command) => spawnSync('unshare', ['--map-root-user', '--mount', 'sh', '-c', script, bootId, ...command], { encoding: 'utf8' });
-  if (onClone('true').status !== 0) return skip('pruning from a clone of the disk', 'cannot create a mount namespace');
-  const { stdout, stderr } = onClone(hanse, ...args);
+  const execute = (...command) => promisify(execFile)('unshare', ['--map-root-user', '--mount', 'sh', '-c', script, bootId, ...command]);
+  if (await execute('true').catch(() => false)) return (...args) => execute(hanse, ...args);
+  skip('pruning from a clone of the disk', 'cannot create a mount namespace');
+  return undefined;
+}
+
+async function expectPruneRefusal(onClone, ...args) {
+  const { stdout, stderr } = await onClone('storage', 'prune', ...args).catch(error => error);
   assert(/may belong to another directory/.test(stderr), `on a clone of the disk: ${stdout}${stderr}`);
+}
+
+export async function clone(chain, cluster) {
+  const folder = nodeFolder(chain, 0), onClone = await cloneOf(chain);
+  if (!onClone) return;
+  await moveToTikv(chain, folder, cluster);
+  chain.start();
+  await pay(chain.web3(0));
+  await stop(chain);
+  await onClone('chain', 'start', folder);
+  await pay(chain.web3(0));
+  await onClone('chain', 'stop', folder);
+  await onClone('storage', 'move', folder, '--to', 'rocksdb');
+  await expectPruneRefusal(onClone, folder, ...clusterOptions(cluster));
+  console.log("a clone of the disk cannot prune the node's ledger, even after it has written to it");
 }
 
 export async function removal(chain, cluster) {
@@ -227,7 +249,8 @@ export async function removal(chain, cluster) {
   for (const one of [copy, currentCopy, folder]) await chain.jsonLater('group', 'remove', one, 'trade', '--force');
   expectOutput(/may be in use/, 'storage', 'prune', copy, '--only-copy', ...pruneTrade);
   expectOutput(/may belong to another directory/, 'storage', 'prune', currentCopy, ...pruneTrade);
-  expectRefusalOnClone(chain, 'storage', 'prune', folder, ...pruneTrade);
+  const onClone = await cloneOf(chain);
+  if (onClone) await expectPruneRefusal(onClone, folder, ...pruneTrade);
   const prune = async (...args) => (await chain.jsonLater('storage', 'prune', folder, ...args)).deleted.length;
   const counts = [await prune(), await prune(...pruneTrade), await prune(...pruneTrade)];
   assert(counts.join() === '0,1,0', `pruning deleted ${counts} databases`);

@@ -107,10 +107,8 @@ Result<void> TikvStore::flush() {
 // After a failure everything is written again, because a recovered region may have lost the part that it had taken.
 Result<void> TikvStore::put_batches(std::span<const Batch* const> batches, const Horizon& horizon) {
   TRY(check_marks());
-  if (!unrecorded_writer_.empty()) TRY(put_writer(client_, unrecorded_writer_));
-  unrecorded_writer_.clear();
   announced_ = std::max<Sequence>(announced_, horizon.sequence);
-  TRY(put_mark(client_, Space::announced, horizon.sequence));
+  TRY(put_mark(client_, Space::announced, horizon.sequence, only_writer_));
   std::vector<Sequence> pins;  // Later readers see all of these batches.
   {
     const std::lock_guard lock(pins_mutex_);

@@ -107,7 +107,7 @@ Result<Identity> find_identity(const TikvCluster& cluster, KvStore& journal, con
 }
 
 Result<std::unique_ptr<TikvStore>> open_store(const TikvCluster& cluster, std::unique_ptr<KvStore> journal,
-                                              const TikvOptions& options, const Tuning& tuning) {
+                                              TikvOptions options, const Tuning& tuning) {
   const auto catalog = TRY(Catalog::open(cluster, options.owner));
   if (options.is_reader) TRY(tikv_prefix(*journal));
   const auto identity = TRY(find_identity(cluster, *journal, catalog, !options.owner.empty()));
@@ -129,6 +129,7 @@ Result<std::unique_ptr<TikvStore>> open_store(const TikvCluster& cluster, std::u
   if (identity.has_gaps) recovered.gaps = TRY(read_gaps(client));
   recovered.witnesses = TRY(of_journal(Witnesses::load(*journal->snapshot())));
   recovered.witnesses.catch_up(marks.completed);
+  if (marks.announced > 0 && TRY(read_only_writer(client)) != options.writer) options.writer.clear();
   if (!options.owner.empty()) TRY(catalog.make_current(identity.id));
   return std::make_unique<TikvStore>(std::move(client), std::move(journal), std::move(recovered), options, tuning);
 }
@@ -169,8 +170,8 @@ Result<void> rebuild_tikv_journal(const TikvCluster& cluster, KvStore& journal, 
 }
 
 Result<void> erase_tikv_ranges(const TikvCluster& cluster, std::unique_ptr<KvStore> journal,
-                               std::span<const KeyRange> ranges) {
-  const auto store = TRY(tikv::open_store(cluster, std::move(journal), {}, {}));
+                               std::span<const KeyRange> ranges, const std::string& writer) {
+  const auto store = TRY(tikv::open_store(cluster, std::move(journal), {.writer = writer}, {}));
   TRY(flush_all(*store));
   for (const KeyRange& range : ranges) TRY(store->erase_range(range));
   return {};

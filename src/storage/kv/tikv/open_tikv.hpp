@@ -18,7 +18,7 @@ namespace hanse::kv {
 struct TikvOptions {
   StoreMemory memory = {};
   std::string owner = {};   // If set, this becomes the owner's current database.
-  std::string writer = {};  // If set, the first flush records it for tikv_last_writer().
+  std::string writer = {};  // Identifies the caller for tikv_only_writer().
   Log log = {};
   bool filters_keys = false;  // Scans the keys in the background, so that reads of absent keys need no request.
   bool is_reader = false;     // Never writes to the cluster.
@@ -48,7 +48,7 @@ Result<void> rebuild_tikv_journal(const TikvCluster& cluster, KvStore& journal, 
 
 // Flushes the journal, and deletes the ranges with all their versions. This is not atomic, but can be repeated.
 Result<void> erase_tikv_ranges(const TikvCluster& cluster, std::unique_ptr<KvStore> journal,
-                               std::span<const KeyRange> ranges);
+                               std::span<const KeyRange> ranges, const std::string& writer = {});
 
 // Returns the prefix of the database's keys in the cluster. Fails with not_found if the journal is empty.
 Result<std::string> tikv_prefix(const KvStore& journal);

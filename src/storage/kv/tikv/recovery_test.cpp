@@ -108,6 +108,29 @@ TEST_F(TikvRecovery, AFailingSweepLeavesTheDatabaseReady) {
   EXPECT_EQ(raw_rows(raw_, 'r').size(), 2u);
 }
 
+TEST_F(TikvRecovery, AWriterIsTheOnlyOneUntilAnotherFlushes) {
+  const auto only_writer = [&] { return tikv_only_writer(cluster_.address(), raw_.prefix()).value_or("error"); };
+  const auto flush_as = [&](const char* writer) {
+    reopen({{0}, kOwner, writer});
+    flushed("a", writer);
+    return only_writer();
+  };
+  EXPECT_EQ(only_writer(), "");
+  EXPECT_EQ(flush_as("original"), "original");
+  reopen({{0}, kOwner, "clone"});
+  EXPECT_EQ(flush_as("original"), "original");
+  EXPECT_EQ(flush_as("clone"), "");
+  EXPECT_EQ(flush_as("clone"), "");
+  EXPECT_EQ(flush_as("original"), "");
+}
+
+TEST_F(TikvRecovery, AWriterIsNotTheOnlyOneAfterAnUnnamedOne) {
+  flushed("a", "1");
+  reopen({{0}, kOwner, "upgraded"});
+  flushed("a", "2");
+  EXPECT_EQ(tikv_only_writer(cluster_.address(), raw_.prefix()).value_or("error"), "");
+}
+
 TEST_F(TikvRecovery, ARebuiltJournalResumesFromTheLastCompleteFlush) {
   flushed("a", "1");
   flushed("b", "1");

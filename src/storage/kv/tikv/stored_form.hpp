@@ -16,12 +16,11 @@ constexpr std::size_t kKeyBytesMax = 3'500;      // escaped, it stays below the 
 inline bool less(BytesView a, BytesView b) { return as_text(a) < as_text(b); }
 Bytes successor(BytesView key);  // Returns the smallest key above `key`.
 
-// The marks are versions of the empty key, without a value.
+// The marks are versions of the empty key.
 enum class Space : std::uint8_t { announced = 'a', completed = 'c', rows = 'r' };
 
 // The first bytes of the other cluster keys. They sort after the versions, where no release's sweep looks.
 constexpr std::uint8_t kGapsSpace = 'v', kHoldsSpace = 'w', kPiecesSpace = 'x', kHeartbeatSpace = 'y';
-constexpr std::uint8_t kWriterSpace = 'z';
 
 // A decoded cluster key: batch `sequence` set or erased `key`.
 struct Version {

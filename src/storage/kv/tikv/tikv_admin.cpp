@@ -34,10 +34,9 @@ Result<std::uint64_t> tikv_announced_batch(const TikvCluster& cluster, const std
   return TRY(tikv::read_marks(client)).announced;
 }
 
-Result<std::string> tikv_last_writer(const TikvCluster& cluster, const std::string& prefix) {
+Result<std::string> tikv_only_writer(const TikvCluster& cluster, const std::string& prefix) {
   const auto client = TRY(tikv::Client::make(cluster, prefix));
-  const Bytes writer = TRY(tikv::read_single_row(client, tikv::kWriterSpace));
-  return std::string(as_text(writer));
+  return tikv::read_only_writer(client);
 }
 
 Result<std::optional<std::string>> find_open_tikv_database(const TikvCluster& cluster,
@@ -47,7 +46,7 @@ Result<std::optional<std::string>> find_open_tikv_database(const TikvCluster& cl
   const auto read_activity = [&](const TikvDatabase& database) -> Result<Activity> {
     const auto client = TRY(tikv::Client::make(cluster, database.prefix));
     const auto marks = TRY(tikv::read_marks(client));
-    return Activity(marks.announced, TRY(tikv::read_single_row(client, tikv::kHeartbeatSpace)));
+    return Activity(marks.announced, TRY(tikv::read_heartbeat(client)));
   };
   std::vector<Activity> before;
   before.reserve(databases.size());

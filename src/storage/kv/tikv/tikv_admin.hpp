@@ -25,8 +25,9 @@ struct TikvDatabase {
 Result<std::vector<TikvDatabase>> tikv_databases(const TikvCluster& cluster, const std::string& owner);
 // Returns the sequence number of the last batch that any process has started to flush to the database.
 Result<std::uint64_t> tikv_announced_batch(const TikvCluster& cluster, const std::string& prefix);
-// Returns TikvOptions::writer of the last process that has flushed with that option, or an empty string.
-Result<std::string> tikv_last_writer(const TikvCluster& cluster, const std::string& prefix);
+// Returns the TikvOptions::writer that all flushes to the database have had. Returns an empty string if they differed,
+// if there was no flush, or if the journal was rebuilt.
+Result<std::string> tikv_only_writer(const TikvCluster& cluster, const std::string& prefix);
 // Watches the databases for `period`, and returns the prefix of one that a process has open. An idle process is seen
 // every 10 s.
 Result<std::optional<std::string>> find_open_tikv_database(const TikvCluster& cluster,

@@ -120,9 +120,16 @@ Result<Marks> read_marks(const Client& client) {
   return marks;
 }
 
-Result<void> put_mark(const Client& client, Space space, Sequence sequence) {
-  const RawRow row{encode_version({space, {}, sequence, 1}), encode_piece({}, sequence)};
+Result<void> put_mark(const Client& client, Space space, Sequence sequence, std::string_view writer) {
+  const RawRow row{encode_version({space, {}, sequence, 1}), encode_piece(as_bytes(writer), sequence)};
   return client.put({&row, 1});
+}
+
+Result<std::string> read_only_writer(const Client& client) {
+  const auto newest = TRY(scan_versions(client, range_of(Space::announced, {}, ~Sequence{0}), 1, Fetch::rows));
+  if (newest.empty()) return std::string();
+  const auto writer = decode_piece(newest.front().first_piece, newest.front().version.sequence);
+  return writer ? std::string(as_text(*writer)) : std::string();
 }
 
 Result<void> put_heartbeat(const Client& client) {
@@ -131,13 +138,8 @@ Result<void> put_heartbeat(const Client& client) {
   return client.put({&row, 1});
 }
 
-Result<void> put_writer(const Client& client, std::string_view writer) {
-  const RawRow row{{kWriterSpace}, Bytes(writer.begin(), writer.end())};
-  return client.put({&row, 1});
-}
-
-Result<Bytes> read_single_row(const Client& client, std::uint8_t space) {
-  const RawRange range{{space}, successor(Bytes{space})};
+Result<Bytes> read_heartbeat(const Client& client) {
+  const RawRange range{{kHeartbeatSpace}, successor(Bytes{kHeartbeatSpace})};
   const auto rows = TRY(client.scan({&range, 1}, 1, Fetch::rows));
   return rows.empty() ? Bytes() : rows.front().value;
 }

@@ -38,13 +38,15 @@ struct Marks {
   Sequence completed = 0;  // no batch up to it is missing
 };
 Result<Marks> read_marks(const Client& client);
-Result<void> put_mark(const Client& client, Space space, Sequence sequence);
+// An announcement names its `writer` only if that has flushed all earlier batches too.
+Result<void> put_mark(const Client& client, Space space, Sequence sequence, std::string_view writer = {});
+// Returns the writer that the newest announcement names, or an empty string.
+Result<std::string> read_only_writer(const Client& client);
 
 // Shows other processes that a database without writes is open. Each call stores a different value.
 Result<void> put_heartbeat(const Client& client);
-Result<void> put_writer(const Client& client, std::string_view writer);
-// Returns the value in kHeartbeatSpace or kWriterSpace, which is empty if it has never been written.
-Result<Bytes> read_single_row(const Client& client, std::uint8_t space);
+// Returns an empty value if none has been written.
+Result<Bytes> read_heartbeat(const Client& client);
 
 Result<std::vector<Gap>> read_gaps(const Client& client);
 Result<void> put_gap(const Client& client, const Gap& gap);
