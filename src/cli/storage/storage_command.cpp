@@ -39,10 +39,11 @@ std::string render_group_storage(const admin::GroupStorage& group, bool is_on_ti
   const bool is_missing = !group.exists && (group.was_started || !group.databases.empty());
   if (is_missing) text += fmt::format("{}  that directory is missing; run `hanse doctor` on this node\n", group.group);
   json.key("missing").boolean(is_missing).key("databases").begin_array();
-  for (const auto& [prefix, is_current] : group.databases) {
-    text += is_current ? fmt::format("{}  ledger under {}\n", group.group, prefix)
-                       : fmt::format("{}  replaced or unfinished data under {}; see `hanse storage prune`\n",
-                                     group.group, prefix);
+  for (const auto& [prefix, is_current, is_partial] : group.databases) {
+    const char* remark = is_current ? (group.databases.size() > 1 ? " (opened most recently)" : "")
+                                    : " (opened earlier); see `hanse storage prune`";
+    text += is_partial ? fmt::format("{}  unfinished data under {}; see `hanse storage prune`\n", group.group, prefix)
+                       : fmt::format("{}  ledger under {}{}\n", group.group, prefix, remark);
     json.begin_object().key("prefix").text(prefix).key("current").boolean(is_current).end_object();
   }
   json.end_array().end_object();
@@ -199,6 +200,8 @@ void add_storage(Commands& commands) {
   rebuild.add_option("DIR", options->node, "directory of a stopped node; it must contain the node's keys")->required();
   rebuild.add_option("--group", options->restore.group,
                      "rebuild only this group's journal, instead of all missing ones");
+  rebuild.add_option("--prefix", options->restore.tikv_prefix,
+                     "the ledger to resume from if TiKV has several, as listed by `hanse storage status`");
   rebuild.add_flag("--votes", options->restore.votes,
                    "resume voting without waiting for an intact quorum; use only when every member of the group has "
                    "lost its journal");

@@ -66,11 +66,13 @@ export async function move(chain, cluster) {
   rmSync(journalOf(folder), { recursive: true });
   await chain.jsonLater('restore', join(chain.dir, '../backup'), folder, '--replace-tikv');
   const back = await chain.jsonLater('storage', 'move', folder, '--to', 'rocksdb');
+  expectOutput(/may belong to another directory/, 'storage', 'prune', folder, ...clusterOptions(cluster));   // The later copy has opened it.
+  const prune = ['storage', 'prune', folder, '--only-copy', ...clusterOptions(cluster)];
   // Earlier releases recorded only the prefix. The error says what to add.
   const record = join(folder, 'groups/group0/former-tikv-prefix');
   editFile(record, text => text.split(' ')[0]);
-  writeFileSync(record, `${/with `(.*)`/.exec(said('storage', 'prune', folder, ...clusterOptions(cluster)))[1]}\r\n`);
-  const { deleted } = await chain.jsonLater('storage', 'prune', folder, ...clusterOptions(cluster));
+  writeFileSync(record, `${/with `(.*)`/.exec(said(...prune))[1]}\r\n`);
+  const { deleted } = await chain.jsonLater(...prune);
   assert(deleted.length === 2, `pruning deleted ${deleted}`);
   await start(chain);
   await expectAnswers(url, top, answers);
@@ -283,6 +285,44 @@ export async function removal(chain, cluster) {
   expectOutput(/may belong to another directory/, 'storage', 'prune', retired);
   await chain.jsonLater('storage', 'verify', folder);
   console.log("a removed group's ledger is deleted only on request, and never from a copy, a clone or a retired directory of the node");
+}
+
+// Only the mock can interrupt a deletion on demand.
+export async function copies(chain, cluster) {
+  const folder = nodeFolder(chain, 0), url = chain.web3(0), [backup, trial, copy] = ['backup', 'trial', 'copy'].map(name => join(chain.dir, '..', name));
+  await moveToTikv(chain, folder, cluster);
+  chain.start();
+  await chain.jsonLater('backup', folder, backup, '--with-keys');
+  await pay(url);
+  const top = await heightAt(url);
+  await stop(chain);
+  const prefix = await prefixOf(chain, folder);
+
+  // A copy that has only opened the ledger still needs it.
+  cpSync(folder, copy, { recursive: true });
+  await start(chain, copy);
+  await stop(chain, copy);
+  await chain.jsonLater('storage', 'move', folder, '--to', 'rocksdb');
+  expectOutput(/may belong to another directory/, 'storage', 'prune', folder, ...clusterOptions(cluster));
+
+  // After a trial restore, the ledger that was opened last lacks the later blocks.
+  await chain.jsonLater('restore', backup, trial, '--replace-tikv');
+  const trialPrefix = await prefixOf(chain, trial);
+  rmSync(journalOf(copy), { recursive: true });
+  expectOutput(/several ledgers/, 'storage', 'rebuild-journal', copy);
+  expectOutput(/no ledger under hanse\/0\//, 'storage', 'rebuild-journal', copy, '--prefix', 'hanse/0/');
+  const [rebuilt] = (await chain.jsonLater('storage', 'rebuild-journal', copy, '--prefix', prefix)).groups;
+  assert(rebuilt.block_number === top, `the node resumes from block ${rebuilt.block_number} instead of ${top}`);
+
+  // The mock gives the announcements, the entries and the catalog a store each. The deletion stops at the entries.
+  await cluster.split([clusterKey(trialPrefix), clusterKey('hanse/o')]);
+  editFile(join(copy, 'config.ini'), setKey('timeout_ms', 3000));
+  await cluster.command('store 2 busy');
+  expectOutput(/busy/, 'storage', 'prune', copy, '--only-copy');
+  await cluster.command('store 2 ok');
+  const { deleted } = await chain.jsonLater('storage', 'prune', copy);
+  assert(deleted.join() === trialPrefix, `the resumed pruning deleted ${deleted}`);
+  console.log('a started copy keeps its ledger, a lost journal is not rebuilt from a trial restore, and interrupted pruning resumes');
 }
 
 // Only the mock can be slow or full on demand.

@@ -6,7 +6,7 @@ import { accept, assert, option } from '../harness/chain.mjs';
 import { endStartedClients } from '../harness/site/max.mjs';
 import { startEtcd } from '../harness/site/servers.mjs';
 import { faults } from './faults.mjs';
-import { alone, clone, limits, members, move, removal } from './procedures.mjs';
+import { alone, clone, copies, limits, members, move, removal } from './procedures.mjs';
 
 const stages = {
   faults: [faults, { nodes: 2 }],
@@ -15,6 +15,7 @@ const stages = {
   members: [members, { nodes: 4 }],
   removal: [removal, { nodes: 1 }],
   clone: [clone, { nodes: 1 }],
+  copies: [copies, { nodes: 1 }],
   limits: [limits, { nodes: 1, form: 'pro' }],
 };
 

@@ -166,7 +166,7 @@ Result<BackedUpGroup> rebuild_journal(const NodeConfig& config, const GroupFolde
         mark);
   TRY(begin_filling(place.folder));
   auto journal = TRY(kv::open_rocksdb(place.folder));
-  TRY(kv::rebuild_tikv_journal(cluster_of(config.tikv), *journal, owner_of(place)));
+  TRY(kv::rebuild_tikv_journal(cluster_of(config.tikv), *journal, owner_of(place), options.tikv_prefix));
   journal.reset();
   auto ledger = TRY(open_ledger_at(place));
   TRY(ledger::verify_ledger(*ledger->view(), with_subject(options.on_progress, group.id)));
@@ -184,7 +184,8 @@ Result<void> check_tikv_has_no_ledger(const NodeConfig& config, const GroupFolde
   if (std::ranges::none_of(databases, &kv::TikvDatabase::is_current)) return {};
   return fail(Code::refused,
               "TiKV still has the ledger of group {}, which may be newer than the backup; resume from it with `hanse "
-              "storage rebuild-journal`, or add --replace-tikv if it is damaged",
+              "storage rebuild-journal`, or add --replace-tikv if it is damaged. If you only want to test the backup, "
+              "use `hanse drill` instead",
               group.id);
 }
 

@@ -18,6 +18,7 @@ struct RestoreOptions {
   OnProgress on_progress = {};
   bool replaces_tikv = false;       // The backup replaces a ledger that TiKV still has.
   bool trusts_credentials = false;  // The operator knows that nothing was revoked after the backup.
+  std::string tikv_prefix = {};     // Chooses among several ledgers in TiKV when a journal is rebuilt.
 };
 
 struct RestoredGroups {

@@ -2,6 +2,9 @@
 // Copyright the Hanse authors
 #include "storage/kv/tikv/open_tikv.hpp"
 
+#include <ranges>
+#include <tuple>
+
 #include "storage/kv/format.hpp"
 #include "storage/kv/tikv/catalog.hpp"
 #include "storage/kv/tikv/tikv_store.hpp"
@@ -106,6 +109,15 @@ Result<Identity> find_identity(const TikvCluster& cluster, KvStore& journal, con
               prefix_of(*current));
 }
 
+// Returns the name for this process's announcements. Another writer's name is erased immediately, because this
+// process needs the database even if it never flushes. A full cluster rejects that write, but must still serve reads.
+Result<std::string> update_only_writer(const Client& client, const Marks& marks, const std::string& writer) {
+  const std::string recorded = TRY(read_only_writer(client));
+  if (marks.announced == 0 || recorded == writer) return writer;
+  if (!recorded.empty()) std::ignore = put_mark(client, Space::announced, marks.announced);
+  return std::string();
+}
+
 Result<std::unique_ptr<TikvStore>> open_store(const TikvCluster& cluster, std::unique_ptr<KvStore> journal,
                                               TikvOptions options, const Tuning& tuning) {
   const auto catalog = TRY(Catalog::open(cluster, options.owner));
@@ -129,7 +141,7 @@ Result<std::unique_ptr<TikvStore>> open_store(const TikvCluster& cluster, std::u
   if (identity.has_gaps) recovered.gaps = TRY(read_gaps(client));
   recovered.witnesses = TRY(of_journal(Witnesses::load(*journal->snapshot())));
   recovered.witnesses.catch_up(marks.completed);
-  if (marks.announced > 0 && TRY(read_only_writer(client)) != options.writer) options.writer.clear();
+  if (!options.is_reader) options.writer = TRY(update_only_writer(client, marks, options.writer));
   if (!options.owner.empty()) TRY(catalog.make_current(identity.id));
   return std::make_unique<TikvStore>(std::move(client), std::move(journal), std::move(recovered), options, tuning);
 }
@@ -161,11 +173,25 @@ Result<void> plan_tikv_start(KvStore& journal, TikvStart start) {
   return journal.write(batch, true);
 }
 
-Result<void> rebuild_tikv_journal(const TikvCluster& cluster, KvStore& journal, const std::string& owner) {
+Result<void> rebuild_tikv_journal(const TikvCluster& cluster, KvStore& journal, const std::string& owner,
+                                  const std::string& prefix) {
   const auto catalog = TRY(tikv::Catalog::open(cluster, owner));
-  const auto id = TRY(catalog.current());
-  if (!id) return fail(Code::not_found, "TiKV has no ledger for this node key and genesis");
-  TRY(tikv::rebuild_identity(cluster, journal, *id));
+  auto entries = TRY(catalog.list());
+  const auto prefix_of = [](const tikv::Catalog::Entry& entry) { return tikv::prefix_of(entry.id); };
+  std::erase_if(entries,
+                [&](const auto& one) { return one.generation == 0 || (!prefix.empty() && prefix_of(one) != prefix); });
+  if (entries.empty() && !prefix.empty())
+    return fail(Code::not_found,
+                "it has no ledger under {}; see `hanse storage status`, and name the prefix's group with --group",
+                prefix);
+  if (entries.empty()) return fail(Code::not_found, "TiKV has no ledger for this node key and genesis");
+  if (entries.size() > 1)
+    return fail(Code::refused,
+                "TiKV has several ledgers for it: {}. The last was opened most recently, but may be an old backup that "
+                "was restored in another directory. Choose one with --group and --prefix; see "
+                "docs/operate/runbooks/sites.md#lost-journal",
+                fmt::join(std::views::transform(entries, prefix_of), ", "));
+  TRY(tikv::rebuild_identity(cluster, journal, entries.front().id));
   return {};
 }
 

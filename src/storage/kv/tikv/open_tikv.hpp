@@ -42,9 +42,11 @@ Result<void> plan_tikv_start(KvStore& journal, TikvStart start);
 // Prepares an empty journal for a new database. It replaces the owner's current one once it is opened with that owner.
 Result<void> begin_tikv_database(const TikvCluster& cluster, KvStore& journal, const std::string& owner);
 
-// Prepares an empty journal for the owner's current database, as of its last complete flush. Later writes and the
-// consensus log are lost. A process that still has the old journal stops. Fails with not_found if there is no database.
-Result<void> rebuild_tikv_journal(const TikvCluster& cluster, KvStore& journal, const std::string& owner);
+// Prepares an empty journal for the owner's database, as of its last complete flush. Later writes and the consensus log
+// are lost. A process that still has the old journal stops. Fails with not_found if there is no such database, and with
+// refused if there are several and `prefix` does not choose one.
+Result<void> rebuild_tikv_journal(const TikvCluster& cluster, KvStore& journal, const std::string& owner,
+                                  const std::string& prefix = {});
 
 // Flushes the journal, and deletes the ranges with all their versions. This is not atomic, but can be repeated.
 Result<void> erase_tikv_ranges(const TikvCluster& cluster, std::unique_ptr<KvStore> journal,

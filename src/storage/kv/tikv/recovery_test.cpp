@@ -108,7 +108,7 @@ TEST_F(TikvRecovery, AFailingSweepLeavesTheDatabaseReady) {
   EXPECT_EQ(raw_rows(raw_, 'r').size(), 2u);
 }
 
-TEST_F(TikvRecovery, AWriterIsTheOnlyOneUntilAnotherFlushes) {
+TEST_F(TikvRecovery, AWriterIsTheOnlyOneUntilAnotherOpensTheDatabase) {
   const auto only_writer = [&] { return tikv_only_writer(cluster_.address(), raw_.prefix()).value_or("error"); };
   const auto flush_as = [&](const char* writer) {
     reopen({{0}, kOwner, writer});
@@ -117,9 +117,10 @@ TEST_F(TikvRecovery, AWriterIsTheOnlyOneUntilAnotherFlushes) {
   };
   EXPECT_EQ(only_writer(), "");
   EXPECT_EQ(flush_as("original"), "original");
-  reopen({{0}, kOwner, "clone"});
+  reopen({.writer = "backup", .is_reader = true});
   EXPECT_EQ(flush_as("original"), "original");
-  EXPECT_EQ(flush_as("clone"), "");
+  reopen({{0}, kOwner, "clone"});
+  EXPECT_EQ(only_writer(), "");
   EXPECT_EQ(flush_as("clone"), "");
   EXPECT_EQ(flush_as("original"), "");
 }

@@ -25,7 +25,8 @@ Result<std::vector<TikvDatabase>> tikv_databases(const TikvCluster& cluster, con
   std::vector<TikvDatabase> databases;
   databases.reserve(entries.size());
   for (const auto& entry : entries)
-    databases.push_back({tikv::prefix_of(entry.id), entry.generation > 0 && &entry == &entries.back()});
+    databases.push_back(
+        {tikv::prefix_of(entry.id), entry.generation > 0 && &entry == &entries.back(), entry.generation == 0});
   return databases;
 }
 

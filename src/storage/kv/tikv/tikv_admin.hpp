@@ -20,13 +20,14 @@ Result<std::vector<TikvStoreInfo>> tikv_stores(const TikvCluster& cluster);
 
 struct TikvDatabase {
   std::string prefix;
-  bool is_current = false;  // Otherwise it was replaced, or an interrupted command left it.
+  bool is_current = false;  // It is the one that a directory of the owner has opened most recently.
+  bool is_partial = false;  // An interrupted command left it partly written or partly deleted.
 };
 Result<std::vector<TikvDatabase>> tikv_databases(const TikvCluster& cluster, const std::string& owner);
 // Returns the sequence number of the last batch that any process has started to flush to the database.
 Result<std::uint64_t> tikv_announced_batch(const TikvCluster& cluster, const std::string& prefix);
-// Returns the TikvOptions::writer that all flushes to the database have had. Returns an empty string if they differed,
-// if there was no flush, or if the journal was rebuilt.
+// Returns the TikvOptions::writer of all processes that have opened the database for writing. Returns an empty string
+// if they differed, if there was no flush, or if the journal was rebuilt.
 Result<std::string> tikv_only_writer(const TikvCluster& cluster, const std::string& prefix);
 // Watches the databases for `period`, and returns the prefix of one that a process has open. An idle process is seen
 // every 10 s.
