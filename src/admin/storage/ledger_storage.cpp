@@ -113,9 +113,9 @@ Result<void> check_has_all_writes(const node::NodeConfig& config, const node::Gr
 }
 
 // Which database is current depends on which directory of the node opened one last, so the others need this check too.
-Result<void> check_is_only_writer(const node::GroupFolder& group, const kv::TikvCluster& cluster,
+Result<void> check_is_sole_writer(const node::GroupFolder& group, const kv::TikvCluster& cluster,
                                   const kv::TikvDatabase& database) {
-  const std::string writer = TRY(kv::tikv_only_writer(cluster, database.prefix));
+  const std::string writer = TRY(kv::tikv_sole_writer(cluster, database.prefix));
   if (!writer.empty() && writer == node::tikv_writer_id(group.data_folder)) return {};
   // An interrupted deletion has already removed the announcements, and with them the writer's name.
   if (database.is_partial && TRY(kv::tikv_announced_batch(cluster, database.prefix)) == 0) return {};
@@ -137,7 +137,7 @@ Result<std::vector<std::string>> prune_group(const node::NodeConfig& config, con
     std::erase_if(databases, [&](const kv::TikvDatabase& one) { return one.is_current || one.prefix == in_use; });
   for (const kv::TikvDatabase& database : databases) {
     if (database.is_current) TRY(check_has_all_writes(config, group, cluster, database.prefix));
-    if (!is_only_copy) TRY(check_is_only_writer(group, cluster, database));
+    if (!is_only_copy) TRY(check_is_sole_writer(group, cluster, database));
   }
   if (const auto open = TRY(kv::find_open_tikv_database(cluster, databases)))
     return fail_in_use(group, *open, "a running node has it open");

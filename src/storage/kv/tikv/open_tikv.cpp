@@ -111,8 +111,8 @@ Result<Identity> find_identity(const TikvCluster& cluster, KvStore& journal, con
 
 // Returns the name for this process's announcements. Another writer's name is erased immediately, because this
 // process needs the database even if it never flushes. A full cluster rejects that write, but must still serve reads.
-Result<std::string> update_only_writer(const Client& client, const Marks& marks, const std::string& writer) {
-  const std::string recorded = TRY(read_only_writer(client));
+Result<std::string> update_sole_writer(const Client& client, const Marks& marks, const std::string& writer) {
+  const std::string recorded = TRY(read_sole_writer(client));
   if (marks.announced == 0 || recorded == writer) return writer;
   if (!recorded.empty()) std::ignore = put_mark(client, Space::announced, marks.announced);
   return std::string();
@@ -141,7 +141,7 @@ Result<std::unique_ptr<TikvStore>> open_store(const TikvCluster& cluster, std::u
   if (identity.has_gaps) recovered.gaps = TRY(read_gaps(client));
   recovered.witnesses = TRY(of_journal(Witnesses::load(*journal->snapshot())));
   recovered.witnesses.catch_up(marks.completed);
-  if (!options.is_reader) options.writer = TRY(update_only_writer(client, marks, options.writer));
+  if (!options.is_reader) options.writer = TRY(update_sole_writer(client, marks, options.writer));
   if (!options.owner.empty()) TRY(catalog.make_current(identity.id));
   return std::make_unique<TikvStore>(std::move(client), std::move(journal), std::move(recovered), options, tuning);
 }

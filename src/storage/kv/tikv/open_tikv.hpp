@@ -18,7 +18,7 @@ namespace hanse::kv {
 struct TikvOptions {
   StoreMemory memory = {};
   std::string owner = {};   // If set, this becomes the owner's current database.
-  std::string writer = {};  // Identifies the caller for tikv_only_writer().
+  std::string writer = {};  // Identifies the caller for tikv_sole_writer().
   Log log = {};
   bool filters_keys = false;  // Scans the keys in the background, so that reads of absent keys need no request.
   bool is_reader = false;     // Never writes to the cluster.

@@ -109,18 +109,18 @@ TEST_F(TikvRecovery, AFailingSweepLeavesTheDatabaseReady) {
 }
 
 TEST_F(TikvRecovery, AWriterIsTheOnlyOneUntilAnotherOpensTheDatabase) {
-  const auto only_writer = [&] { return tikv_only_writer(cluster_.address(), raw_.prefix()).value_or("error"); };
+  const auto sole_writer = [&] { return tikv_sole_writer(cluster_.address(), raw_.prefix()).value_or("error"); };
   const auto flush_as = [&](const char* writer) {
     reopen({{0}, kOwner, writer});
     flushed("a", writer);
-    return only_writer();
+    return sole_writer();
   };
-  EXPECT_EQ(only_writer(), "");
+  EXPECT_EQ(sole_writer(), "");
   EXPECT_EQ(flush_as("original"), "original");
   reopen({.writer = "backup", .is_reader = true});
   EXPECT_EQ(flush_as("original"), "original");
   reopen({{0}, kOwner, "clone"});
-  EXPECT_EQ(only_writer(), "");
+  EXPECT_EQ(sole_writer(), "");
   EXPECT_EQ(flush_as("clone"), "");
   EXPECT_EQ(flush_as("original"), "");
 }
@@ -129,7 +129,7 @@ TEST_F(TikvRecovery, AWriterIsNotTheOnlyOneAfterAnUnnamedOne) {
   flushed("a", "1");
   reopen({{0}, kOwner, "upgraded"});
   flushed("a", "2");
-  EXPECT_EQ(tikv_only_writer(cluster_.address(), raw_.prefix()).value_or("error"), "");
+  EXPECT_EQ(tikv_sole_writer(cluster_.address(), raw_.prefix()).value_or("error"), "");
 }
 
 TEST_F(TikvRecovery, ARebuiltJournalResumesFromTheLastCompleteFlush) {

@@ -35,9 +35,9 @@ Result<std::uint64_t> tikv_announced_batch(const TikvCluster& cluster, const std
   return TRY(tikv::read_marks(client)).announced;
 }
 
-Result<std::string> tikv_only_writer(const TikvCluster& cluster, const std::string& prefix) {
+Result<std::string> tikv_sole_writer(const TikvCluster& cluster, const std::string& prefix) {
   const auto client = TRY(tikv::Client::make(cluster, prefix));
-  return tikv::read_only_writer(client);
+  return tikv::read_sole_writer(client);
 }
 
 Result<std::optional<std::string>> find_open_tikv_database(const TikvCluster& cluster,

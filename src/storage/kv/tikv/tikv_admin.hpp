@@ -28,7 +28,7 @@ Result<std::vector<TikvDatabase>> tikv_databases(const TikvCluster& cluster, con
 Result<std::uint64_t> tikv_announced_batch(const TikvCluster& cluster, const std::string& prefix);
 // Returns the TikvOptions::writer of all processes that have opened the database for writing. Returns an empty string
 // if they differed, if there was no flush, or if the journal was rebuilt.
-Result<std::string> tikv_only_writer(const TikvCluster& cluster, const std::string& prefix);
+Result<std::string> tikv_sole_writer(const TikvCluster& cluster, const std::string& prefix);
 // Watches the databases for `period`, and returns the prefix of one that a process has open. An idle process is seen
 // every 10 s.
 Result<std::optional<std::string>> find_open_tikv_database(const TikvCluster& cluster,

@@ -125,7 +125,7 @@ Result<void> put_mark(const Client& client, Space space, Sequence sequence, std:
   return client.put({&row, 1});
 }
 
-Result<std::string> read_only_writer(const Client& client) {
+Result<std::string> read_sole_writer(const Client& client) {
   const auto newest = TRY(scan_versions(client, range_of(Space::announced, {}, ~Sequence{0}), 1, Fetch::rows));
   if (newest.empty()) return std::string();
   const auto writer = decode_piece(newest.front().first_piece, newest.front().version.sequence);
