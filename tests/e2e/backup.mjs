@@ -11,10 +11,11 @@ import { execFileSync } from 'node:child_process';
 import { appendFileSync, cpSync, existsSync, readFileSync, readdirSync, renameSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { writePolicy } from './harness/access.mjs';
-import { accept, accounts, get, hanse, option, post, rpc, selectStages, transfer, until } from './harness/chain.mjs';
+import { accept, accounts, get, hanse, option, post, rpc, transfer, until } from './harness/chain.mjs';
 import { attempt, expectOutput } from './harness/commands.mjs';
 import { atEveryKillPoint, requireStrace } from './harness/interrupt.mjs';
 import { freePortsAt } from './harness/ports.mjs';
+import { selectStages } from './harness/stages.mjs';
 import { Process } from './operations/node.mjs';
 
 const kLogin = { name: 'ann', password: 'correct horse battery' };
@@ -139,5 +140,6 @@ async function kills(chain) {
 }
 
 const stages = { schedule, kills };
+const chosen = selectStages(Object.keys(stages));
 await requireStrace();
-for (const name of selectStages(Object.keys(stages))) await accept(`backup, ${name}`, { nodes: 1, args: ['--console', 'admin'] }, stages[name]);
+for (const name of chosen) await accept(`backup, ${name}`, { nodes: 1, args: ['--console', 'admin'] }, stages[name]);

@@ -4,13 +4,14 @@
 // Compares batch verification with the libraries, and checks that its tests catch injected bugs.
 //   --count 10000000   signatures per curve, shared among the CPU cores
 //   --sm2-count N      another number for SM2, whose library is several times slower
-//   --only STAGE       compare or bugs
+//   --stages compare,bugs
 import { execFile, execFileSync, spawnSync } from 'node:child_process';
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { availableParallelism, tmpdir } from 'node:os';
 import { basename, join } from 'node:path';
 import { promisify } from 'node:util';
 import { scenario, skipScript } from './harness/runner.mjs';
+import { selectStages } from './harness/stages.mjs';
 const { assert, option, root } = await import('./harness/chain.mjs');
 
 const build = join(root, 'build/release'), test = join(build, 'crypto_test');
@@ -75,15 +76,16 @@ function injectBugs(scratch) {
   }
 }
 
+const stages = selectStages(['compare', 'bugs']);
 if (execFileSync(test, ['--gtest_filter=BatchArithmetic.Points*'], { encoding: 'utf8' }).includes('SKIPPED'))
   await skipScript('this CPU has no SIMD engine');
 
-const count = option('count', 10_000_000), only = option('only', '');
-if (only !== 'bugs') {
+const count = option('count', 10_000_000);
+if (stages.includes('compare')) {
   await scenario('secp256k1', () => compare('secp256k1', count));
   await scenario('SM2', () => compare('SM2', option('sm2-count', count)));
 }
-if (only !== 'compare') {
+if (stages.includes('bugs')) {
   await scenario('injected bugs', () => {
     const scratch = mkdtempSync(join(tmpdir(), 'hanse-'));
     try { injectBugs(scratch); } finally { rmSync(scratch, { recursive: true }); }

@@ -12,9 +12,10 @@ import { expectFailure, liveWholeLife } from './confidential/life.mjs';
 import { recordTransfers, replayTransfers, timeUsualKeyFiles } from './confidential/speed.mjs';
 import * as wallet from './confidential/wallet.mjs';
 import { memberDirs, writePolicy } from './harness/access.mjs';
-import { accept, option, rpc, selectStages } from './harness/chain.mjs';
+import { accept, option, rpc } from './harness/chain.mjs';
 import { editFile, metric } from './harness/site/heavy.mjs';
 import { inStep, siteOf } from './harness/site/max.mjs';
+import { selectStages } from './harness/stages.mjs';
 
 /** @typedef {import('./harness/chain.mjs').Chain} Chain */
 /** @typedef {import('./confidential/speed.mjs').Recording} Recording */
@@ -98,7 +99,4 @@ const stages = {
   speed: () => onRunningChain('latency', { nodes: 4 }, async chain => timeUsualKeyFiles((await recordTransfers(chain, option('transfers', 200))).cash)),
 };
 
-for (const name of selectStages(Object.keys(stages))) {
-  assert(name in stages, `unknown stage ${name}`);
-  await stages[name]();
-}
+for (const name of selectStages(Object.keys(stages))) await stages[name]();

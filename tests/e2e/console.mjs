@@ -7,7 +7,7 @@
 //   --shots DIR             save a screenshot of every page, in both languages
 //   --wait-ms 180000        how long to wait for an element to appear
 //   --first-block-ms 2000   from starting `hanse dev` to its first block on the screen
-import { selectStages } from './harness/chain.mjs';
+import { selectStages } from './harness/stages.mjs';
 import { scenario } from './harness/runner.mjs';
 
 for (const stage of selectStages('codecs,develop,workbench,tokens,verify,sm,overview,wasm,hostile,keys,operate,administer,receivers,fees,access,forms,schemas,proofs,reconcile,privacy,wallet,otterscan,explain'.split(','))) {

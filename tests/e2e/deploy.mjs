@@ -4,14 +4,12 @@
 // Tests `hanse deploy` on bare hosts with real sshd and systemd (deploy/hosts.mjs). Needs root. Each file
 // deploy/stages/NAME.mjs is a stage, whose default export runs scenarios and whose header lists its own options.
 //   --stages first-receipt,drift   default: all
-import assert from 'node:assert/strict';
 import { readdirSync } from 'node:fs';
 import { enterSandbox } from './deploy/hosts.mjs';
-import { option } from './harness/chain.mjs';
+import { selectStages } from './harness/stages.mjs';
 
 const known = readdirSync(new URL('deploy/stages', import.meta.url)).flatMap(file => file.match(/^.+(?=\.mjs$)/) ?? []).sort();
-const stages = option('stages', known.join(',')).split(',');
-for (const name of stages) assert.ok(known.includes(name), `--stages ${name}: expected one of ${known.join(', ')}`);
+const stages = selectStages(known);
 await enterSandbox();
 for (const name of stages) {
   const stage = await import(`./deploy/stages/${name}.mjs`);

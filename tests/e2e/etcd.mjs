@@ -10,6 +10,7 @@ import { page, pidOf } from './harness/site/faults.mjs';
 import { editFile, metric } from './harness/site/heavy.mjs';
 import { Pair } from './harness/site/pair.mjs';
 import { SecureEtcd } from './harness/site/secure_etcd.mjs';
+import { selectStages } from './harness/stages.mjs';
 import { servesClient } from './operations/invariants.mjs';
 
 const read = (folder, name) => readFileSync(join(folder, name), 'utf8');
@@ -136,6 +137,8 @@ function checkSecrets(site, etcd) {
   }
 }
 
+const stages = { takeover, pausedMember, noSpace, revocation };
+const chosen = selectStages(Object.keys(stages));
 await accept('etcd', { nodes: 1 }, async chain => {
   const site = await Pair.prepare(chain, ['--enable-grpc-gateway=false']);
   const etcd = await SecureEtcd.start(join(chain.dir, '../secure-etcd'));
@@ -148,8 +151,7 @@ await accept('etcd', { nodes: 1 }, async chain => {
   chain.start();
   checkMistakes(site, etcd);
   chain.run(...addStandby(site, etcd));
-  const stages = { takeover, pausedMember, noSpace, revocation };
-  for (const name of option('stages', Object.keys(stages).join(',')).split(',')) {
+  for (const name of chosen) {
     await stages[name](site, etcd);
     chain.start();
     await site.ready();

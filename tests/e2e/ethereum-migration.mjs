@@ -11,9 +11,10 @@
 import { moveLiveNetwork } from './ethereum-migration/live.mjs';
 import { moveRecordedChain, operate, rejectChanges, surviveKills } from './ethereum-migration/recorded.mjs';
 import { measureSpeed } from './ethereum-migration/speed.mjs';
-import { accept, option, selectStages } from './harness/chain.mjs';
+import { accept, option } from './harness/chain.mjs';
 import { requireStrace } from './harness/interrupt.mjs';
 import { skip } from './harness/runner.mjs';
+import { selectStages } from './harness/stages.mjs';
 
 // `needs` names the option that gives the old client's binary.
 const kStages = {
@@ -26,7 +27,7 @@ const kStages = {
   speed: { needs: 'geth', run: measureSpeed },
 };
 
-const stages = selectStages(Object.keys(kStages).filter(name => name !== 'speed'));
+const stages = selectStages(Object.keys(kStages), Object.keys(kStages).filter(name => name !== 'speed'));
 if (stages.includes('kills')) await requireStrace();
 for (const name of stages) {
   const { needs, chain, run } = kStages[name], program = needs && option(needs, '');

@@ -2,8 +2,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
 // Tests `hanse export` against real servers. Each file export/NAME-stage.mjs is a stage: its default export receives a
-// Context and runs scenarios. A stage that exports `isLong = true` runs only if --stages names it.
-//   --stages basics,faults   default: all but the long ones
+// Context and runs scenarios.
+//   --stages basics,faults   default: all but memory
 //   --skip faults            leave these stages out
 //   --sinks sqlite,kafka     default: sqlite, postgres, mariadb, kafka, parquet, csv and webhook
 //   --mysql                  the sink mariadb runs MySQL's server instead
@@ -11,8 +11,9 @@
 import { spawnSync } from 'node:child_process';
 import { readdirSync } from 'node:fs';
 import { Context, kSinkNames } from './export/context.mjs';
-import { assert, hanse, option, selectStages } from './harness/chain.mjs';
+import { assert, hanse, option } from './harness/chain.mjs';
 import { skip } from './harness/runner.mjs';
+import { selectStages } from './harness/stages.mjs';
 
 function selection(name, known) {
   const selected = option(name, known.join(',')).split(',');
@@ -28,12 +29,13 @@ function withoutKafkaUnderTsan(sinks) {
 }
 
 const files = readdirSync(new URL('export', import.meta.url));
-const stages = selectStages(selection('stages', files.flatMap(file => file.match(/^.+(?=-stage\.mjs$)/) ?? []).sort()));
+const known = files.flatMap(file => file.match(/^.+(?=-stage\.mjs$)/) ?? []).sort();
+const stages = selectStages(known, known.filter(name => name !== 'memory'));
 const context = new Context(withoutKafkaUnderTsan(selection('sinks', kSinkNames)));
 try {
   for (const name of stages) {
     const stage = await import(`./export/${name}-stage.mjs`);
-    if (!stage.isLong || process.argv.includes('--stages')) await stage.default(context);
+    await stage.default(context);
     await context.endStage();
   }
 } finally {

@@ -7,6 +7,7 @@
 //   --ordering raft,bft   the consensus types of Fabric's orderers
 //   --record              writes fabric-migration/recorded.br again
 // The stage couchdb also needs CouchDB; see couchdb.mjs.
-import { option } from './harness/chain.mjs';
+import { selectStages } from './harness/stages.mjs';
 
-for (const stage of option('stages', 'follow,import,check,gossip,couchdb,handover,recorded,handover-files').split(',')) await (await import(`./fabric-migration/${stage}.mjs`)).run();
+const stages = ['follow', 'import', 'check', 'gossip', 'couchdb', 'handover', 'recorded', 'handover-files'];
+for (const stage of selectStages(stages)) await (await import(`./fabric-migration/${stage}.mjs`)).run();

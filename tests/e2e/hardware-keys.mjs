@@ -3,7 +3,7 @@
 // Copyright the Hanse authors
 // A chain of four of each suite has its node keys, governors and a signer's key in devices, which vanish, block and answer wrongly.
 // The devices are SoftHSM and the SDF library of tests/device.
-//   --quick           fewer faults, and no measurement
+//   --quick           fewer faults
 //   --stages faults,raft,sites,organisation,rotation,speed
 //   --rounds 3 --txs 20000    of the measurement: keys in files and in devices that take 5 ms, in turn
 import { execFile, execFileSync, spawn } from 'node:child_process';
@@ -12,6 +12,7 @@ import { copyFileSync, mkdirSync, mkdtempSync, readFileSync, realpathSync, renam
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { accept, assert, freePorts, hanse, option, rpc, until } from './harness/chain.mjs';
+import { selectStages } from './harness/stages.mjs';
 
 const PIN = 'pin-of-4711', WAIT_MS = 60_000, quick = process.argv.includes('--quick');
 const IDENTITY = `0x${'4'.padStart(40, '0')}`;  // a built-in contract that takes any call
@@ -258,7 +259,7 @@ const STAGES = {
   faults: [faults, { funded: false }], raft: [everyNode, { consensus: 'raft' }], sites: [everyNode, { form: 'pro' }],
   organisation: [organisation, { nodes: 1 }], rotation: [rotation, {}], speed: [speed, {}],
 };
-for (const stage of option('stages', quick ? 'faults,organisation' : Object.keys(STAGES).join()).split(','))
+for (const stage of selectStages(Object.keys(STAGES)))
   for (const sm of [false, true]) {
     const [body, options] = STAGES[stage];
     await accept(`${stage}, ${sm ? 'SDF' : 'PKCS#11'}`, { funded: false, ...options, args: sm ? ['--sm'] : [] }, chain => body(chain, sm));

@@ -3,7 +3,7 @@
 // Copyright the Hanse authors
 // Installs, upgrades and rolls back the Helm chart on a real Kubernetes control plane, and runs the Compose file. A
 // mock kubelet runs the containers' real commands in namespaces. It needs root, and `./dev setup accept helm`.
-//   --only NAME   runs one of compose, chart, organisation, consortium and manifest
+//   --stages compose,chart,organisation,consortium,manifest
 //   --old FILE    the binary of release 1303555a, which then creates the volumes that the chart takes over
 import { execFileSync } from 'node:child_process';
 import { mkdtempSync, rmSync } from 'node:fs';
@@ -12,6 +12,7 @@ import { join } from 'node:path';
 import { hanse, option } from './harness/chain.mjs';
 import { Machine } from './harness/machines.mjs';
 import { scenario, skip, skipScript } from './harness/runner.mjs';
+import { selectStages } from './harness/stages.mjs';
 import { installMonitoring, rejectBadValues } from './helm/chart.mjs';
 import { Cluster, missingTools } from './helm/cluster.mjs';
 import { runComposeTrial } from './helm/compose.mjs';
@@ -22,6 +23,7 @@ import { OneOrganisation } from './helm/one-organisation.mjs';
 import { Release } from './helm/release.mjs';
 import { enterNamespaces } from './helm/sandbox.mjs';
 
+const stages = selectStages(['compose', 'chart', 'organisation', 'consortium', 'manifest']);
 const missing = missingTools();
 if (missing.length > 0) await skipScript(`${missing.join(', ')} not installed; run ./dev setup accept helm`);
 if (!enterNamespaces()) await skipScript('network and PID namespaces are not available; run the test as root');
@@ -32,7 +34,6 @@ const imageName = `localhost/hanse:${version}`;
 const cluster = new Cluster(join(home, 'cluster'));
 const kubelet = new Kubelet(cluster, join(home, 'kubelet'));
 const release = (/** @type {string} */ name) => new Release(kubelet, home, name);
-const isChosen = (/** @type {string} */ name) => option('only', name) === name;
 
 /** Ends the script, and with it every process in its namespaces. */
 function finish(/** @type {boolean} */ hasPassed) {
@@ -58,17 +59,17 @@ async function step(name, body) {
 (await Machine.make(0)).end(); // The first machine creates the bridge.
 for (const name of [imageName, 'localhost/hanse:next']) kubelet.images.set(name, hanse);
 
-if (isChosen('compose'))
+if (stages.includes('compose'))
   await step('the Compose services form a chain and keep it', () => runComposeTrial(join(home, 'compose'), imageName));
 await step('the control plane starts', async () => {
   await cluster.start();
   await kubelet.start(4);
 });
-if (isChosen('chart')) {
+if (stages.includes('chart')) {
   await step('the chart rejects bad values', () => rejectBadValues(cluster));
   await step('a packaged chart installs the dashboard and the alerts', () => installMonitoring(release('monitoring')));
 }
-if (isChosen('organisation')) {
+if (stages.includes('organisation')) {
   const story = new OneOrganisation(release('bank'));
   await step('four approved pods return a receipt', () => story.install());
   await step('private keys stay where they were generated', () => story.keepKeysOnVolumes());
@@ -79,10 +80,10 @@ if (isChosen('organisation')) {
   await step('a fifth node is admitted without a restart', () => story.addNode());
   await step('the volumes outlive the release', () => story.reinstall());
 }
-if (isChosen('consortium'))
+if (stages.includes('consortium'))
   await step('two organisations create a chain, and a third joins', () =>
     runConsortium(release('bank-a'), release('bank-b'), release('bank-c')));
-if (isChosen('manifest')) {
+if (stages.includes('manifest')) {
   const old = option('old', hanse);
   if (old === hanse) skip('volumes written by release 1303555a', 'pass --old; the current binary writes them instead');
   await step('the chart takes over the volumes of the manifest', () => replaceManifest(release('old'), old));

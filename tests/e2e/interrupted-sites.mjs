@@ -9,6 +9,7 @@ import { accept, assert, option } from './harness/chain.mjs';
 import { attempt, expectOutput } from './harness/commands.mjs';
 import { requireStrace, runInterrupted } from './harness/interrupt.mjs';
 import { Pair } from './harness/site/pair.mjs';
+import { selectStages } from './harness/stages.mjs';
 
 const stride = option('stride', 1);
 const syscalls = option('syscalls', 'rename,unlink,kill').split(',');
@@ -112,8 +113,9 @@ const stages = {
   },
 };
 
+const chosen = selectStages(Object.keys(stages));
 await requireStrace();
-for (const name of option('stages', Object.keys(stages).join(',')).split(',')) {
+for (const name of chosen) {
   await accept(`interrupted-sites ${name}`, { nodes: ['nodes', 'groups'].includes(name) ? 2 : 1 }, async chain => {
     chain.configure(0, 'limits', 'memory_budget_mb', 384);   // Group commands edit only an explicit budget.
     const site = await Pair.prepare(chain);

@@ -5,20 +5,19 @@
 //   --stages a,b    the stages to run (default: all)
 //   --skip a,b      the stages to leave out
 //   --prefix DIR    use the package that is installed in DIR, such as /usr (default: install this build temporarily)
-import assert from 'node:assert/strict';
 import { execFileSync } from 'node:child_process';
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { option, root, selectStages } from './harness/chain.mjs';
+import { option, root } from './harness/chain.mjs';
 import { scenario } from './harness/runner.mjs';
+import { selectStages } from './harness/stages.mjs';
 import { openWorkspace } from './kit/workspace.mjs';
 
 const kStages = ['compile', 'library', 'typescript', 'fabric', 'supply-chain', 'confidential', 'java', 'gradle', 'rust'];
 const kInstall = 'import pathlib, sys, staging; staging.stage_program(pathlib.Path(sys.argv[1]), staging.THIS)';
 
 const stages = selectStages(kStages);
-for (const stage of stages) assert(kStages.includes(stage), `unknown stage ${stage}; choose from ${kStages}`);
 
 const directory = mkdtempSync(join(tmpdir(), 'hanse-kit-'));
 process.on('exit', () => rmSync(directory, { recursive: true, force: true }));

@@ -13,6 +13,7 @@ import { createRequire } from 'node:module';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
 import { isSanitized, skip } from './harness/runner.mjs';
+import { selectStages } from './harness/stages.mjs';
 const { Client, accept, accounts, assert, hanse, now, option, root, rpc, sleep, until } = await import('./harness/chain.mjs');
 
 const Socket = createRequire(join(root, 'tests/demo/package.json'))('ws');
@@ -274,13 +275,15 @@ async function leftovers() {
   await eventually('a removed node fails no check', () => run(hanse, ['chain', 'status', chain.dir, '--check']));
 }
 
+const stages = { cycle, founders, mistakes, crashes, leftovers };
+const chosen = older ? [earlierRelease] : selectStages(Object.keys(stages)).map(name => stages[name]);
 await accept('lifecycle', { funded: false }, async made => {
   chain = made;
   writeFileSync(join(chain.dir, 'contract.hex'), '0x6006600c60003960066000f3600035600055');
   chain.configure(2, 'limits', 'memory_budget_mb', 384);   // The other nodes have the default budget.
   chain.start();
-  for (const stage of older ? ['earlierRelease'] : option('stages', 'cycle,founders,mistakes,crashes,leftovers').split(',')) {
-    await { cycle, founders, mistakes, crashes, leftovers, earlierRelease }[stage]();
-    console.log(`${stage}: done`);
+  for (const stage of chosen) {
+    await stage();
+    console.log(`${stage.name}: done`);
   }
 });

@@ -7,13 +7,14 @@
 import { spawn } from 'node:child_process';
 import { cpSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { accept, accounts, assert, hanse, now, option, rpc, selectStages, setKey, sleep, transfer, until } from './harness/chain.mjs';
+import { accept, accounts, assert, hanse, now, option, rpc, setKey, sleep, transfer, until } from './harness/chain.mjs';
 import { said } from './harness/commands.mjs';
 import { generator } from './history/faults.mjs';
 import { urlOf } from './harness/site/clients.mjs';
 import { allReady, faults, page, pidOf } from './harness/site/faults.mjs';
 import { deployHeavy, editFile, metric, signHeavy } from './harness/site/heavy.mjs';
 import { endings, endStartedClients, folderOf, inStep, makeMax, morePorts, nobodyComplains, Patient, payer, siteOf } from './harness/site/max.mjs';
+import { selectStages } from './harness/stages.mjs';
 
 const says = (one, words) => until(`${one.name} says ${words}`, 60_000, async () => words.test((await page(one, 'problems')).text));
 const quantile = (times, q) => [...times].sort((a, b) => a - b)[Math.min(times.length - 1, Math.floor(q * times.length))].toFixed(0);
@@ -334,7 +335,6 @@ const stages = {
   members: [[members, 4]],
 };
 for (const name of selectStages(Object.keys(stages))) {
-  assert(stages[name], `there is no stage ${name}`);
   for (const [stage, nodes] of stages[name])
     await accept(`max, ${name}`, { nodes, form: 'air' }, chain => stage(chain).finally(endStartedClients));
 }

@@ -10,7 +10,9 @@
 import { join } from 'node:path';
 import { enterNetwork } from './harness/machines.mjs';
 import { scenario } from './harness/runner.mjs';
+import { selectStages } from './harness/stages.mjs';
 
+const chosen = selectStages(['grow', 'join', 'renew', 'remove']);
 enterNetwork();
 const { all, nothingIsShared, Organisation } = await import('./harness/organisation.mjs');
 const { connectTls, served } = await import('./harness/tls-client.mjs');
@@ -198,7 +200,7 @@ await scenario('organisations', async () => {
       renew: () => renewsItsAuthority(b, members.filter(one => one !== b)),
       remove: () => isRemoved(d, members = members.filter(one => one !== d)),
     };
-    for (const name of option('stages', 'grow,join,renew,remove').split(',')) {
+    for (const name of chosen) {
       for (const client of clients) client.longest = 0;
       console.log(await stages[name]());
       nothingIsShared();

@@ -16,6 +16,7 @@ import { atEveryKillPoint, requireStrace, runInterrupted } from './harness/inter
 import { startEtcd } from './harness/site/servers.mjs';
 import { connectTls, served } from './harness/tls-client.mjs';
 import { scenario } from './harness/runner.mjs';
+import { selectStages } from './harness/stages.mjs';
 
 await requireStrace();
 const read = file => readFileSync(file, 'utf8');
@@ -245,7 +246,7 @@ process.on('exit', () => {
   stopAll();
   rmSync(root, { recursive: true, force: true, maxRetries: 5 });
 });
-for (const name of option('stages', Object.keys(stages).join()).split(',')) {
+for (const name of selectStages(Object.keys(stages))) {
   process.chdir(mkdtempSync(join(root, name)));
   await scenario(name, stages[name]);
   stopAll();

@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
 // The pool and fees on a governed chain that starts without coins: docs/develop/transactions.md.
-//   --only replacement,paced   only these stages
+//   --stages variants,paced    only these stages
 //   --old PROGRAM              also upgrades a chain from that release, which must lack the execution rules v2
 import { deepStrictEqual as same, match, rejects, throws } from 'node:assert';
 import { execFileSync } from 'node:child_process';
@@ -10,6 +10,7 @@ import { once } from 'node:events';
 import { readFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { accept, accounts, assert, ethers, hanse, now, option, rpc, until } from './harness/chain.mjs';
+import { selectStages } from './harness/stages.mjs';
 import { signNative } from './history/native.mjs';
 
 const GWEI = 10n ** 9n, COIN = 10n ** 18n, payee = accounts[9].address;
@@ -172,10 +173,11 @@ const stages = {
   },
 };
 
+const chosen = selectStages(Object.keys(stages));
 await accept('pool', { funded: false }, async chain => {
   chain.children = await chain.all(node => chain.startNode(node));
   await connected(chain);
-  for (const name of option('only', Object.keys(stages).join()).split(',')) await stages[name](chain);
+  for (const name of chosen) await stages[name](chain);
   await chain.agree(30_000);
 });
 

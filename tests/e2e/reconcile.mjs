@@ -14,6 +14,7 @@ import { promisify } from 'node:util';
 import { Context } from './export/context.mjs';
 import { accounts, ethers, hanse, option, root, rpc } from './harness/chain.mjs';
 import { scenario } from './harness/runner.mjs';
+import { selectStages } from './harness/stages.mjs';
 import { Payments, centsOf, describeLine, expectedDifferences, idOf } from './reconcile/payments.mjs';
 
 const kFirstDataRows = {
@@ -238,9 +239,8 @@ const kStages = {
   memory: () => scenario('memory stays bounded with ten times the rows', checkMemory),
 };
 
+const stages = selectStages(Object.keys(kStages), ['formats', 'export', 'reports', 'carry']);
 try {
-  const stages = option('stages', 'formats,export,reports,carry').split(',');
-  for (const name of stages) assert(name in kStages, `unknown stage ${name}`);
   chain = await context.startDevChain('--timestamp', String(Date.parse('2026-01-19') / 1000));
   payments = await Payments.deploy(chain.url);
   writeFileSync(path('direct.ini'), `${kRules}[source]\n${chain.source}\n${payments.section}\n`);

@@ -6,7 +6,7 @@
 import assert from 'node:assert/strict';
 import { cpSync, existsSync, mkdirSync, readFileSync, renameSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { accept, freePorts, rpc, selectStages, setKey, sleep, until } from './harness/chain.mjs';
+import { accept, freePorts, rpc, setKey, sleep, until } from './harness/chain.mjs';
 import { expectOutput } from './harness/commands.mjs';
 import { acceptChannel } from './fabric/channel.mjs';
 import { requireStrace } from './harness/interrupt.mjs';
@@ -14,6 +14,7 @@ import { interruptRecovery, interruptStorageCommands } from './recovery/interrup
 import { Operator, kWithinMs } from './recovery/operator.mjs';
 import { runProcedures } from './recovery/procedures.mjs';
 import { Pair } from './harness/site/pair.mjs';
+import { selectStages } from './harness/stages.mjs';
 
 // node0 is not in `trade`, `idle` has no block, and node1 is a site, so its RPC service answers the probes.
 async function severalGroups(operator) {

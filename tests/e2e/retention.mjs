@@ -12,10 +12,11 @@ import { mkdirSync, readFileSync, readdirSync, statSync, writeFileSync } from 'n
 import { createServer } from 'node:http';
 import { join } from 'node:path';
 import { Load, assertReceiptsAt } from './deploy/load.mjs';
-import { accept, accounts, assert, get, now, option, rpc, selectStages, setKey, until } from './harness/chain.mjs';
+import { accept, accounts, assert, get, now, option, rpc, setKey, until } from './harness/chain.mjs';
 import { archiveMetric, setArchive } from './harness/retention.mjs';
 import { page as pageOf } from './harness/site/faults.mjs';
 import { Pair } from './harness/site/pair.mjs';
+import { selectStages } from './harness/stages.mjs';
 import { Process } from './operations/node.mjs';
 
 const kHeavyBytes = 100_000, kHeavyCount = 12, kKept = 257, kHeld = 70, kHead = kKept + 2 * kHeld;

@@ -13,6 +13,7 @@ import { attempt } from './harness/commands.mjs';
 import { generator } from './history/faults.mjs';
 import { RoamingClient, Session, urlOf } from './harness/site/clients.mjs';
 import { allReady, faults, page, pidOf } from './harness/site/faults.mjs';
+import { selectStages } from './harness/stages.mjs';
 
 const waitMs = option('wait-ms', 1000), pauseMs = option('pause-ms', 500);
 const siteOf = (chain, i) => Object.fromEntries(chain.processes(join(chain.dir, `node${i}`)).map(one => [one.role === 'node' ? 'node' : one.name, one]));
@@ -205,8 +206,7 @@ const stages = {
   mistakes: [mistakes, { form: 'pro', nodes: 1 }],
   mixed: [mixed, { form: 'air' }],
 };
-for (const name of option('stages', Object.keys(stages).join()).split(',')) {
-  assert(stages[name], `there is no stage ${name}`);
+for (const name of selectStages(Object.keys(stages))) {
   const [stage, options] = stages[name];
   await accept(`services, ${name}`, options, chain => stage(chain).finally(() => endings.splice(0).forEach(end => end())));
 }

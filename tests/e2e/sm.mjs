@@ -9,8 +9,9 @@ import { X509Certificate } from 'node:crypto';
 import { existsSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { connectTls, served } from './harness/tls-client.mjs';
+import { selectStages } from './harness/stages.mjs';
 
-const { accept, accounts, assert, freePorts, hanse, option, rpc, transfer, until } = await import('./harness/chain.mjs');
+const { accept, accounts, assert, freePorts, hanse, rpc, transfer, until } = await import('./harness/chain.mjs');
 
 const SM = ['--sm', '--group', 'group0:standard', '--group', 'group1'];
 const logOf = folder => readFileSync(join(folder, 'log/node.log'), 'utf8');
@@ -155,5 +156,5 @@ async function organisations(chain) {
 
 const stages = [[suites, { args: SM }], [downgrade, { args: SM }], [lifetime, { args: SM }], [upgrade, {}],
   [sites, { args: SM, nodes: 2, form: 'pro' }], [organisations, { nodes: 1 }]];
-const wanted = option('stages', stages.map(([stage]) => stage.name).join()).split(',');
+const wanted = selectStages(stages.map(([stage]) => stage.name));
 for (const [stage, options] of stages) if (wanted.includes(stage.name)) await accept(`sm, ${stage.name}`, options, stage);

@@ -6,10 +6,11 @@ import { spawn } from 'node:child_process';
 import { cpSync, readFileSync, readdirSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { callWith, kLocalAdmin, newKey, writeWeb3Certificate } from './harness/access.mjs';
-import { accept, accounts, assert, freePorts, hanse, option, rpc, transfer, until } from './harness/chain.mjs';
+import { accept, accounts, assert, freePorts, hanse, rpc, transfer, until } from './harness/chain.mjs';
 import { attempt, expectOutput } from './harness/commands.mjs';
 import { page, pidOf } from './harness/site/faults.mjs';
 import { Pair } from './harness/site/pair.mjs';
+import { selectStages } from './harness/stages.mjs';
 import { Process } from './operations/node.mjs';
 
 // Runs `body` while the member's config.ini has no [failover].
@@ -318,14 +319,15 @@ async function failedAddition(site) {
   writeFileSync(file, key);
 }
 
+const stages = { onlyTheStandbyRuns, groups, remoteStandby, unresponsive, rolledBack, damagedCredentials, damagedCertificate,
+  remoteFilesDiffer, staleStandby, confirmedRevocation, halfRemoved, failedAddition };
+const chosen = selectStages(Object.keys(stages));
 await accept('standby', { nodes: 2, args: ['--console', 'admin'] }, async chain => {
   const site = await Pair.prepare(chain);
   chain.run(...site.split);
   chain.run(...site.addStandby);
   chain.start();
-  const stages = { onlyTheStandbyRuns, groups, remoteStandby, unresponsive, rolledBack, damagedCredentials, damagedCertificate,
-    remoteFilesDiffer, staleStandby, confirmedRevocation, halfRemoved, failedAddition };
-  for (const name of option('stages', Object.keys(stages).join(',')).split(',')) {
+  for (const name of chosen) {
     await stages[name](site);
     chain.start();
     await site.ready();

@@ -14,6 +14,7 @@ import { dirname, join } from 'node:path';
 import { assert, hanse, option } from './harness/chain.mjs';
 import { scenario, skip, skipScript } from './harness/runner.mjs';
 import { keyspace, RealCluster, realPrograms } from './harness/site/tikv.mjs';
+import { selectStages } from './harness/stages.mjs';
 import { runStages } from './tikv/stages.mjs';
 
 // Small memtables and levels make a few minutes of load cause as many compactions as hours would.
@@ -35,14 +36,14 @@ async function space(directory) {
   assert(peaks[1] > 0 && peaks[3] < 1.4 * peaks[1], 'disk use keeps growing');   // Without collection it would double.
 }
 
+const stages = selectStages(['faults', 'move', 'alone', 'members', 'removal', 'space']);
 if (option('tikv', '')) {
   skip('faults and space', 'they need servers that this test may start and kill');
-  await runStages('move,alone,members,removal', () => ({ address: option('tikv', '') }));
+  await runStages(stages.filter(name => name !== 'faults' && name !== 'space'), () => ({ address: option('tikv', '') }));
 } else if (realPrograms.pd && realPrograms.tikv) {
-  const stages = option('stages', 'faults,move,alone,members,removal,space');
-  await runStages(stages, (directory, usesTls) => RealCluster.start(directory, { usesTls }));
+  await runStages(stages.filter(name => name !== 'space'), (directory, usesTls) => RealCluster.start(directory, { usesTls }));
   const directory = mkdtempSync(join(tmpdir(), 'hanse-'));
-  if (stages.split(',').includes('space')) await scenario('tikv, space', () => space(directory));
+  if (stages.includes('space')) await scenario('tikv, space', () => space(directory));
   rmSync(directory, { recursive: true, force: true, maxRetries: 5 });
 } else {
   await skipScript('no real TiKV cluster: set HANSE_PD_SERVER and HANSE_TIKV_SERVER to its binaries, or pass --tikv HOST:PORT');

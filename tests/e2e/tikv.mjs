@@ -4,7 +4,8 @@
 // Nodes on the mock TiKV cluster survive its faults, and are moved, backed up, archived and recovered.
 //   --stages faults,move,alone,members,removal,clone,copies,limits   --keyspace DEFAULT: use API V2   --tls faults,move: the stages that use TLS
 import { MockCluster } from './harness/site/tikv.mjs';
-import { runStages } from './tikv/stages.mjs';
+import { selectStages } from './harness/stages.mjs';
+import { runStages, stages } from './tikv/stages.mjs';
 
-await runStages('faults,move,alone,members,removal,clone,copies,limits', (directory, usesTls) => usesTls ? MockCluster.startWithTls(directory) : MockCluster.start());
+await runStages(selectStages(Object.keys(stages)), (directory, usesTls) => usesTls ? MockCluster.startWithTls(directory) : MockCluster.start());
 process.exit();

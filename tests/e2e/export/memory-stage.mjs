@@ -10,7 +10,6 @@ import { scenario } from '../harness/runner.mjs';
 import { HanseProcess } from './context.mjs';
 import { deployEmitter } from './emitter.mjs';
 
-export const isLong = true;
 const kLogsPerBlock = 1000;
 const kSlackMb = { run: 32, verify: 64 }; // The first chain may not fill a window of `verify`.
 

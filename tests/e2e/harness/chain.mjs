@@ -207,13 +207,6 @@ export const accept = (name, options, body) => chainScenario(name, () => Chain.m
 export function assert(condition, text) { if (!condition) throw new Error(text); }
 export const option = (name, fallback) => { const at = process.argv.indexOf(`--${name}`); return at < 0 ? fallback : typeof fallback === 'string' ? process.argv[at + 1] : Number(process.argv[at + 1]); };
 
-// The stages that `--stages a,b` names, or else `defaults`, without those that `--skip c,d` names.
-export function selectStages(defaults) {
-  const chosen = option('stages', defaults.join()).split(','), skipped = option('skip', '').split(',').filter(Boolean);
-  for (const name of skipped) assert(defaults.includes(name), `--skip ${name}: expected one of ${defaults.join(', ')}`);
-  return chosen.filter(name => !skipped.includes(name));
-}
-
 // A pause between the transactions of a background client, for tests that share the machine.
 export const clientPauseMs = option('client-pause-ms', 0);
 

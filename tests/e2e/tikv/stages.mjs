@@ -2,13 +2,13 @@
 // Copyright the Hanse authors
 // Runs the TiKV scenarios, each on a new chain.
 import { join } from 'node:path';
-import { accept, assert, option } from '../harness/chain.mjs';
+import { accept, option } from '../harness/chain.mjs';
 import { endStartedClients } from '../harness/site/max.mjs';
 import { startEtcd } from '../harness/site/servers.mjs';
 import { faults } from './faults.mjs';
 import { alone, clone, copies, limits, members, move, removal } from './procedures.mjs';
 
-const stages = {
+export const stages = {
   faults: [faults, { nodes: 2 }],
   move: [move, { nodes: 1 }],
   alone: [alone, { nodes: 1, consensus: 'raft' }],   // Raft allows archiving after far fewer blocks.
@@ -20,9 +20,8 @@ const stages = {
 };
 
 // `clusterFor(directory, usesTls)` returns the cluster for a stage. Clusters with a method kill() are ended after the stage.
-export async function runStages(defaults, clusterFor) {
-  for (const name of option('stages', defaults).split(',').filter(one => one !== 'space')) {
-    assert(stages[name], `there is no stage ${name}`);
+export async function runStages(names, clusterFor) {
+  for (const name of names) {
     const [stage, options] = stages[name];
     await accept(`tikv, ${name}`, { form: 'air', ...options }, async chain => {
       const directory = join(chain.dir, '..');

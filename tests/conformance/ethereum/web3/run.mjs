@@ -3,7 +3,7 @@
 // Copyright the Hanse authors
 // Ethereum's own tools, unmodified, against a four-node chain and against anvil: the same scripts for both. Exit code 0
 // only if every fact holds on Hanse and differences.mjs names each difference between the two.
-//   --only ethers,rpc     some of the tools          --against both|hanse|anvil
+//   --stages ethers,rpc   some of the tools          --against both|hanse|anvil
 import { spawn } from 'node:child_process';
 import { Chain, freePorts, hanse, option, rpc, until } from '../../../e2e/harness/chain.mjs';
 import { Checks } from './checks.mjs';
@@ -12,9 +12,10 @@ import { isMeant } from './differences.mjs';
 import { foundryPath, here } from './programs.mjs';
 import { requirePackages } from '../../../e2e/harness/npm.mjs';
 import { scenario } from '../../../e2e/harness/runner.mjs';
+import { selectStages } from '../../../e2e/harness/stages.mjs';
 
 const kChainId = 20200;
-const tools = option('only', 'ethers,rpc,wallet,openzeppelin,viem,web3py,hardhat,cast,forge,hooks,fixtures,output').split(',');
+const tools = selectStages('ethers,rpc,wallet,openzeppelin,viem,web3py,hardhat,cast,forge,hooks,fixtures,output'.split(','));
 const chains = { both: ['hanse', 'anvil'], hanse: ['hanse'], anvil: ['anvil'] }[option('against', 'both')];
 const kFromDemoAlone = ['ethers', 'rpc', 'wallet', 'openzeppelin']; // the packages of tests/demo are enough for these
 
