@@ -11,6 +11,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { hanse, option } from './harness/chain.mjs';
 import { Machine } from './harness/machines.mjs';
+import { enterNamespaces } from './harness/namespaces.mjs';
 import { scenario, skip, skipScript } from './harness/runner.mjs';
 import { selectStages } from './harness/stages.mjs';
 import { installMonitoring, rejectBadValues } from './helm/chart.mjs';
@@ -21,12 +22,12 @@ import { Kubelet } from './helm/kubelet.mjs';
 import { replaceManifest } from './helm/manifest.mjs';
 import { OneOrganisation } from './helm/one-organisation.mjs';
 import { Release } from './helm/release.mjs';
-import { enterNamespaces } from './helm/sandbox.mjs';
 
 const stages = selectStages(['compose', 'chart', 'organisation', 'consortium', 'manifest']);
+const problem = await enterNamespaces();
+if (problem) await skipScript(problem);
 const missing = missingTools();
 if (missing.length > 0) await skipScript(`${missing.join(', ')} not installed; run ./dev setup accept helm`);
-if (!enterNamespaces()) await skipScript('network and PID namespaces are not available; run the test as root');
 
 const home = mkdtempSync(join(tmpdir(), 'hanse-helm-'));
 const [, version] = execFileSync(hanse, ['--version'], { encoding: 'utf8' }).split(/[ +\n]/);

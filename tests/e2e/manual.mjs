@@ -12,12 +12,13 @@
 // The pages use the default ports, so the test runs in its own network namespace. Its PID namespace ensures that no
 // node outlives it.
 import assert from 'node:assert/strict';
-import { spawn, spawnSync } from 'node:child_process';
+import { spawn } from 'node:child_process';
 import { cpSync, mkdirSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { basename, join, resolve } from 'node:path';
 import { hanse, option, root, rpc, until } from './harness/chain.mjs';
 import { kJavaOptions, withMaven } from './harness/java.mjs';
+import { isInNamespaces, namespacesProblem, rerunInNamespaces } from './harness/namespaces.mjs';
 import { requirePackages } from './harness/npm.mjs';
 import { scenario, skip, skipScript } from './harness/runner.mjs';
 
@@ -174,22 +175,18 @@ function fetchMavenPackages() {
 }
 
 async function restartInNamespaces(pages) {
-  const user = process.getuid() === 0 ? [] : ['--map-current-user', '--keep-caps'];
-  // The shell stays as process 1, where it reaps the nodes that `hanse chain start` detaches.
-  const shell = ['bash', '-c', 'ip link set lo up && "$@"; exit $?', 'init'];
-  const args = [...user, '--net', '--pid', '--mount-proc', '--kill-child', ...shell];
-  const probe = spawnSync('unshare', [...args, 'true'], { encoding: 'utf8' });
-  if (probe.status !== 0) await skipScript(`cannot create namespaces: ${probe.error?.message ?? probe.stderr}`);
+  const options = { userFlags: ['--map-current-user', '--keep-caps'], probe: ['true'] };
+  const problem = namespacesProblem(options);
+  if (problem) await skipScript(problem);
   const mavenProblem = pages.some(page => page.needsMaven) ? fetchMavenPackages() : '';
-  const command = [...process.argv, '--isolated', '--maven-problem', mavenProblem];
-  process.exit(spawnSync('unshare', [...args, ...command], { stdio: 'inherit' }).status ?? 1);
+  process.exit(await rerunInNamespaces(options, { HANSE_MAVEN_PROBLEM: mavenProblem }));
 }
 
 const pages = option('page', '') ? [{ file: option('page', '') }] : kPages.filter(page => page.file.includes(option('only', '')));
 assert(pages.length > 0, '--only matches no page');
 for (const project of kNpmProjects) requirePackages(join(root, project));
-if (!process.argv.includes('--isolated')) await restartInNamespaces(pages);
+if (!isInNamespaces()) await restartInNamespaces(pages);
 for (const page of pages) {
-  if (page.needsMaven && option('maven-problem', '')) skip(page.file, option('maven-problem', ''));
+  if (page.needsMaven && process.env.HANSE_MAVEN_PROBLEM) skip(page.file, process.env.HANSE_MAVEN_PROBLEM);
   else await scenario(page.file, () => followPage(page));
 }

@@ -8,12 +8,13 @@
 //   --seconds 60      how long each of them takes at least
 //   --gap-ms 5000     how long a client may wait for a receipt
 import { join } from 'node:path';
-import { enterNetwork } from './harness/machines.mjs';
-import { scenario } from './harness/runner.mjs';
+import { enterNamespaces } from './harness/namespaces.mjs';
+import { scenario, skip } from './harness/runner.mjs';
 import { selectStages } from './harness/stages.mjs';
 
 const chosen = selectStages(['grow', 'join', 'renew', 'remove']);
-enterNetwork();
+const problem = await enterNamespaces({ networkOnly: true });
+if (problem) skip('separate networks', `${problem}; each organisation uses an address of this machine instead`);
 const { all, nothingIsShared, Organisation } = await import('./harness/organisation.mjs');
 const { connectTls, served } = await import('./harness/tls-client.mjs');
 const { accounts, assert, clientPauseMs, now, option, post, rpc, sleep, transfer, until } = await import('./harness/chain.mjs');

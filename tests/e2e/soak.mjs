@@ -14,7 +14,7 @@ import { appendFileSync, existsSync, readdirSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { hanse, now, option, root } from './harness/chain.mjs';
 import { requireStrace } from './harness/interrupt.mjs';
-import { enterNetwork, hasOwnNetwork } from './harness/machines.mjs';
+import { enterNamespaces } from './harness/namespaces.mjs';
 import { scenario, skip, skipScript } from './harness/runner.mjs';
 import { GroupExporter } from './operations/exporter.mjs';
 import { checkInvariants, checkNothingIsLost, checkTokenBalances, runTogether, watchLeaders } from './operations/invariants.mjs';
@@ -99,8 +99,8 @@ async function soak(network, firstProgram) {
 }
 
 const firstProgram = findFirstProgram(option('from', '88210de')); // A build needs the machine's own network.
-enterNetwork();
-if (!hasOwnNetwork()) await skipScript('network namespaces are not available');
+const problem = await enterNamespaces({ networkOnly: true });
+if (problem) await skipScript(problem);
 await requireStrace();
 for (const signal of ['SIGINT', 'SIGTERM']) process.on(signal, () => process.exit(130));
 await scenario('soak', async () => {

@@ -1,19 +1,17 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// Runs the calling script again in network, mount and PID namespaces of its own. The kernel ends every process, mount
-// and network device in them when the script ends, however it ends. The process that stays outside then removes the
-// temporary directory and the cgroups; if that process is killed too, the next run removes them.
-import { execFileSync, spawn, spawnSync } from 'node:child_process';
-import { once } from 'node:events';
+// Runs the calling script again in namespaces of its own. The process that stays outside then removes the temporary
+// directory and the cgroups; if that process is killed too, the next run removes them.
+import { execFileSync, spawnSync } from 'node:child_process';
 import { existsSync, mkdirSync, readFileSync, readdirSync, readlinkSync, rmSync, rmdirSync } from 'node:fs';
-import { constants, tmpdir } from 'node:os';
+import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
+import { namespacesProblem, rerunInNamespaces } from '../harness/namespaces.mjs';
 import { skipScript } from '../harness/runner.mjs';
 import { ensureImage } from './host-image.mjs';
 
 const kPrograms = ['debootstrap', 'systemd-nspawn', 'ssh', 'ssh-keygen', 'ip', 'mkfs.ext4', 'nsenter', 'setpriv', 'perl'];
-const kNamespaces = ['--net', '--mount', '--pid', '--fork', '--kill-child', '--mount-proc'];
 const kCgroupVariable = 'HANSE_HOSTS_CGROUP';
 
 const cgroupMount = () => ['/sys/fs/cgroup', '/sys/fs/cgroup/unified'].find(path => existsSync(join(path, 'cgroup.procs')));
@@ -27,8 +25,6 @@ function whyUnavailable() {
   if (missing.length > 0) return `${missing.join(', ')} not found; run ./dev setup accept deploy`;
   if (!cgroupMount()) return 'cgroup v2 is not mounted';
   if (!existsSync('/dev/loop-control')) return 'loop devices are not available';
-  const probe = spawnSync('unshare', [...kNamespaces, 'ip', 'link', 'add', 'bridge0', 'type', 'bridge'], { encoding: 'utf8' });
-  return probe.status === 0 ? undefined : `namespaces or bridges are not available: ${probe.stderr}`;
 }
 
 /**
@@ -70,27 +66,17 @@ async function runInside() {
     await skipScript(`cannot create a cgroup: ${error.message}`);
   }
   mkdirSync(join(tmpdir(), name), { mode: 0o700 });
-  const env = { ...process.env, [kCgroupVariable]: join(ownCgroup, name), TMPDIR: join(tmpdir(), name) };
-  // The shell is the namespace's first process, and reaps orphans.
-  const init = ['bash', '-c', '"$@"; exit $?', 'init', process.execPath, ...process.execArgv, ...process.argv.slice(1)];
-  const child = spawn('setpriv', ['--pdeathsig', 'KILL', 'unshare', ...kNamespaces, ...init], { stdio: 'inherit', env });
-  let interrupted;
-  for (const signal of /** @type {const} */ (['SIGINT', 'SIGTERM', 'SIGHUP'])) {
-    process.on(signal, () => {
-      interrupted = 128 + constants.signals[signal];
-      child.kill('SIGKILL');
-    });
-  }
-  const [status] = await once(child, 'exit');
+  const env = { [kCgroupVariable]: join(ownCgroup, name), TMPDIR: join(tmpdir(), name) };
+  const status = await rerunInNamespaces({}, env);
   await removeRun(parentCgroup, name);
-  return interrupted ?? status ?? 1;
+  return status;
 }
 
 // Returns only inside the namespaces, where TMPDIR is a private directory. Await it before anything else, because
 // whatever precedes it runs twice. Ends the script as skipped if this machine cannot boot hosts.
 export async function enterSandbox() {
   if (!process.env[kCgroupVariable]) {
-    const reason = whyUnavailable() ?? ensureImage();
+    const reason = namespacesProblem() || whyUnavailable() || ensureImage();
     if (reason) await skipScript(reason);
     process.exit(await runInside());
   }
@@ -99,6 +85,5 @@ export async function enterSandbox() {
   execFileSync('mount', ['-t', 'tmpfs', 'tmpfs', '/run']);
   // With only cgroup v2 in sight, the hosts leave the machine's v1 controllers alone.
   if (cgroupMount() !== '/sys/fs/cgroup') execFileSync('mount', ['--bind', cgroupMount(), '/sys/fs/cgroup']);
-  execFileSync('ip', ['link', 'set', 'lo', 'up']);
   execFileSync('ip', ['netns', 'attach', 'operator', String(process.pid)]);
 }

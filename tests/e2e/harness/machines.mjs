@@ -2,28 +2,16 @@
 // Copyright the Hanse authors
 // Machines that see each other over a network and nothing else of each other: network namespaces at one bridge, all inside a
 // namespace of the test's own, so that they end with it. Where the system does not allow that, they are addresses of this machine.
-import { execFile, execFileSync, spawn, spawnSync } from 'node:child_process';
+import { execFile, execFileSync, spawn } from 'node:child_process';
 import { readlinkSync } from 'node:fs';
 import { promisify } from 'node:util';
 import { until } from './chain.mjs';
-import { skip } from './runner.mjs';
+import { isInNamespaces } from './namespaces.mjs';
 
-const inside = 'HANSE_TEST_NETWORK', ip = line => execFileSync('ip', line.split(' '), { stdio: 'inherit' });
+const ip = line => execFileSync('ip', line.split(' '), { stdio: 'inherit' });
 
 // The test's own address on the machines' network.
 export const kBridgeHost = '10.77.0.254';
-export const hasOwnNetwork = () => Boolean(process.env[inside]);
-
-// Runs this very program in a namespace of its own and ends with it, or answers in the one that has none.
-export function enterNetwork() {
-  if (process.env[inside]) return;
-  if (spawnSync('unshare', ['--net', 'ip', 'link', 'add', 'bridge0', 'type', 'bridge'], { stdio: 'ignore' }).status !== 0) {
-    skip('separate networks', 'network namespaces are not available, so each organisation has an address of this machine');
-    return;
-  }
-  const { status } = spawnSync('unshare', ['--net', ...process.argv], { stdio: 'inherit', env: { ...process.env, [inside]: '1' } });
-  process.exit(status ?? 1);
-}
 
 export class Machine {
   /** @type {string} */ host;
@@ -32,9 +20,9 @@ export class Machine {
 
   static async make(index) {
     const machine = new Machine();
-    machine.host = process.env[inside] ? `10.77.0.${index + 1}` : `127.77.0.${index + 1}`;
+    machine.host = isInNamespaces() ? `10.77.0.${index + 1}` : `127.77.0.${index + 1}`;
     machine.enter = [];
-    if (!process.env[inside]) return machine;
+    if (!isInNamespaces()) return machine;
     if (index === 0) ['link set lo up', 'link add bridge0 type bridge', `address add ${kBridgeHost}/24 dev bridge0`, 'link set bridge0 up'].forEach(ip);
     machine.holder = spawn('unshare', ['--net', 'sleep', 'infinity'], { stdio: 'ignore' });
     const space = `/proc/${machine.holder.pid}/ns/net`;

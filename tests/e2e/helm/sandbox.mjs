@@ -2,7 +2,7 @@
 // Copyright the Hanse authors
 // Runs a container's command without a container engine. The process is PID 1 in namespaces of its own, runs as the
 // image's user and sees a read-only root that contains this machine's /usr, the binary under test and its mounts.
-import { spawn, spawnSync } from 'node:child_process';
+import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import {
   appendFileSync, chmodSync, mkdirSync, mkdtempSync, readFileSync, statSync, symlinkSync, writeFileSync,
@@ -10,27 +10,12 @@ import {
 import { dirname, join } from 'node:path';
 import { hanse, now, root, sleep } from '../harness/chain.mjs';
 
-const kInsideVariable = 'HANSE_TEST_NETWORK'; // Tells harness/machines.mjs that it may create a bridge.
-const kIsolation = ['--net', '--pid', '--fork', '--kill-child', '--mount-proc'];
 const containerfile = readFileSync(join(root, 'packaging/Containerfile'), 'utf8');
 export const image = {
   /** @type {string[]} */
   entrypoint: JSON.parse(containerfile.match(/^ENTRYPOINT (.*)/m)?.[1] ?? ''),
   user: Number(containerfile.match(/^USER (\d+)/m)?.[1]),
 };
-
-/**
- * Runs this script again in new network and PID namespaces, so that no server is reachable from outside or outlives
- * the script. Returns true in those namespaces, and false if the system does not allow them.
- */
-export function enterNamespaces() {
-  if (process.env[kInsideVariable]) return true;
-  const trial = spawnSync('unshare', [...kIsolation, 'ip', 'link', 'add', 'bridge0', 'type', 'bridge']);
-  if (trial.status !== 0) return false;
-  const env = { ...process.env, [kInsideVariable]: '1' };
-  const args = ['--pdeathsig', 'KILL', 'unshare', ...kIsolation, ...process.argv];
-  return process.exit(spawnSync('setpriv', args, { stdio: 'inherit', env }).status ?? 1);
-}
 
 /** @typedef {{source: string, target: string, readOnly?: boolean}} Mount */
 
