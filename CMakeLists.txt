@@ -41,6 +41,7 @@ endif()
 
 enable_testing()
 include(cmake/libraries.cmake)    # outside packages, found once
+include(cmake/stale.cmake)        # what an update of the system makes stale
 include(cmake/optimisation.cmake) # optional link-time and profile-guided optimisation
 include(cmake/bridge.cmake)       # the Rust static library behind bridge/hanse_bridge.h
 include(cmake/version.cmake)      # the object that knows the commit

@@ -8,7 +8,7 @@ add_test(NAME tools/tidy COMMAND ${Python3_EXECUTABLE} ${CMAKE_SOURCE_DIR}/tools
 add_test(NAME tools/docs_check COMMAND ${Python3_EXECUTABLE} ${CMAKE_SOURCE_DIR}/tools/docs_check)
 add_test(NAME tools COMMAND ${Python3_EXECUTABLE} ${CMAKE_SOURCE_DIR}/tools/tools_test)
 add_test(NAME tools/prove COMMAND ${Python3_EXECUTABLE} ${CMAKE_SOURCE_DIR}/tools/prove_test)
-add_test(NAME tools/compiler_cache COMMAND ${Python3_EXECUTABLE} ${CMAKE_SOURCE_DIR}/tools/compiler_cache_test)
+add_test(NAME tools/build COMMAND ${Python3_EXECUTABLE} ${CMAKE_SOURCE_DIR}/tools/build_test)
 add_test(NAME tools/sanitized COMMAND ${CMAKE_SOURCE_DIR}/tools/sanitized_test)
 add_test(NAME tools/test_runner COMMAND node ${CMAKE_SOURCE_DIR}/tests/e2e/harness/runner_test.mjs)
 add_test(NAME tools/test_http COMMAND node ${CMAKE_SOURCE_DIR}/tests/e2e/harness/http_test.mjs)

@@ -10,7 +10,7 @@ if(GO)
     OUTPUT ${CMAKE_BINARY_DIR}/tikv-double.built
     COMMAND ${CMAKE_COMMAND} -E env CGO_ENABLED=0 ${GO} build -buildvcs=false -trimpath -o ${CMAKE_BINARY_DIR}/tikv-double .
     COMMAND ${CMAKE_COMMAND} -E touch ${CMAKE_BINARY_DIR}/tikv-double.built
-    DEPENDS ${double_sources} WORKING_DIRECTORY ${double_folder} COMMENT "tikv-double (go)" VERBATIM)
+    DEPENDS ${double_sources} ${GO} WORKING_DIRECTORY ${double_folder} COMMENT "tikv-double (go)" VERBATIM)
   add_custom_target(tikv-double ALL DEPENDS ${CMAKE_BINARY_DIR}/tikv-double.built)
   add_dependencies(storage_kv_test tikv-double)
   add_dependencies(storage_ledger_test tikv-double)
