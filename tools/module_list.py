@@ -44,7 +44,9 @@ def read_modules(root: pathlib.Path) -> dict[str, Module]:
         section = sections[path]
         if unknown := set(section) - {"purpose", "kind", *lists}:
             raise SystemExit(f"src/MODULES: [{path}] has an unknown key: {min(unknown)}")
-        modules[path] = Module(path, section.get("kind", "host"), *(section.get(key, "").split() for key in lists))
+        if (kind := section.get("kind", "host")) not in ("core", "value", "host"):
+            raise SystemExit(f"src/MODULES: [{path}] has an unknown kind: {kind}")
+        modules[path] = Module(path, kind, *(section.get(key, "").split() for key in lists))
     return modules
 
 
