@@ -78,7 +78,7 @@ if (option('tests', 1)) {
   // Disks fail alike whatever the CPU, and qemu keeps memory of every thread that ended: hundreds of openings take all there is.
   process.env.GTEST_FILTER = '-*ARefusedOperation*:*AFlippedBit*';
   run('cmake', '--build', built, '--target', ...modules.map(module => `${module.replace('/', '_')}_test`));
-  run('ctest', '--test-dir', built, '--output-on-failure', '-R', `^(${modules.join('|')})$`);
+  run('ctest', '--test-dir', built, '--output-on-failure', '--no-tests=error', '-R', `^(${modules.join('|')})$`);
 }
 const system = mkdtempSync(join(tmpdir(), 'hanse-arm64-'));
 try {

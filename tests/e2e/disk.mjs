@@ -165,11 +165,14 @@ function refusedSecondProcess(chain) {
 // All cores share the tests of one program.
 async function everyBoundary(test, filter) {
   const shards = availableParallelism(), env = { ...process.env, HANSE_EVERY_CRASH: '1', GTEST_TOTAL_SHARDS: String(shards) };
-  await Promise.all(Array.from({ length: shards }, async (_, shard) => {
+  const outputs = await Promise.all(Array.from({ length: shards }, async (_, shard) => {
     const run = await promisify(execFile)(join(dirname(hanse), test), [`--gtest_filter=${filter}`],
       { env: { ...env, GTEST_SHARD_INDEX: String(shard) }, maxBuffer: 1 << 26 }).catch(error => { throw new Error(error.stdout || error.message); });
     for (const line of run.stdout.split('\n')) if (/boundaries/.test(line)) console.log(line);
+    return run.stdout;
   }));
+  for (const pattern of filter.split(':'))
+    assert(outputs.join('').match(` OK \\] ${pattern.replaceAll('*', '\\S*')} `), `${test} ran no test that matches ${pattern}`);
 }
 
 if (option('boundaries', 1)) {

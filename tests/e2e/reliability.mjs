@@ -37,13 +37,14 @@ function seeds(what, count, ...args) {
   const note = report.violation ? `${report.violation.invariant}: ${report.violation.text}; ${report.violation.replay}`
     : [report.blocks && `${report.blocks} blocks`, report.cpu_seconds && `${Math.round(report.seeds / report.cpu_seconds)} seeds a second and core`, changed && `${changed} fields changed`,
       run.status !== 0 && missed.length > 0 && `missed: ${missed.join(', ')}`].filter(Boolean).join(', ');
-  row(what, `${report.seeds} seeds from ${from}`, run.status === 0, note);
+  row(what, `${report.seeds} seeds from ${from}`, run.status === 0 && report.seeds >= count, note);
 }
 
 function plants(what, ...args) {
-  const names = spawnSync(sim, [...args, '--plants'], { encoding: 'utf8' }).stdout.trim().split('\n').map(line => line.split(' ')[0]).filter(Boolean);
+  const list = spawnSync(sim, [...args, '--plants'], { encoding: 'utf8' }), names = list.status === 0 && list.stdout.match(/^\S+/gm);
+  if (!names) return row(what, '0 bugs', false, 'the simulator did not list its injected bugs');
   const missed = names.filter(name => spawnSync(sim, [...args, '--plant', name], { stdio: 'ignore' }).status !== 0);
-  row(what, `${names.length} bugs`, names.length > 0 && missed.length === 0, missed.length ? `not caught: ${missed.join(', ')}` : 'all caught, each within its minute');
+  row(what, `${names.length} bugs`, missed.length === 0, missed.length ? `not caught: ${missed.join(', ')}` : 'all caught, each within its minute');
 }
 
 await scenario('reliability', () => {

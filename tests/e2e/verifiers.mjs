@@ -15,7 +15,7 @@ const stages = selectStages(['solidity', 'java']), seed = option('seed', 1), rou
 
 function testJava() {
   const run = withMaven(mvn => mvn(join(root, 'verifiers/java'), 'test', `-Dseed=${seed}`, `-Drounds=${10 * rounds}`));
-  assert(run.status === 0, `mvn test:\n${run.error?.message ?? run.stdout + run.stderr}`);
+  assert(run.status === 0 && /Tests run: [1-9]/.test(run.stdout), `mvn test:\n${run.error?.message ?? run.stdout + run.stderr}`);
   console.log(`java: ${run.stdout.match(/Tests run: [^\n]*/g).at(-1)}`);
 }
 

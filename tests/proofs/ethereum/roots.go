@@ -90,5 +90,6 @@ func checkRoots(input io.Reader) {
 			check(current.top.Hash() == common.Hash(at(1)), "block %d has another root", blocks)
 		}
 	}
+	check(blocks > 0, "the input has no block")
 	fmt.Printf("go-ethereum's trie has the same root after %d blocks\n", blocks)
 }

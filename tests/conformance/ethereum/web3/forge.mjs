@@ -68,7 +68,8 @@ export async function run(check, { url, contracts, chainId }) {
       env: { PROBE: probe, CHAIN: String(chainId) },
     });
     const suites = JSON.parse(out.split('\n').findLast(line => line.startsWith('{')));
-    for (const [name, { status, reason }] of Object.values(suites).flatMap(suite => Object.entries(suite.test_results)))
-      check.note(name, status === 'Success', reason ?? undefined);
+    const results = Object.values(suites).flatMap(suite => Object.entries(suite.test_results));
+    if (results.length === 0) throw new Error('forge ran no test');
+    for (const [name, { status, reason }] of results) check.note(name, status === 'Success', reason ?? undefined);
   });
 }

@@ -17,11 +17,10 @@ export async function runTests(check, { url, name }, file, network = 'chain') {
     ms: 300_000,
   });
   try {
-    for (const {
-      title,
-      err: { message },
-    } of JSON.parse(readFileSync(report, 'utf8')).tests)
-      check.note(title, !message, message?.split('\n')[0]);
+    // Mocha's list `tests` omits a failed hook and the tests that it prevents.
+    const { passes, failures, pending } = JSON.parse(readFileSync(report, 'utf8'));
+    for (const { title } of passes) check.note(title, true);
+    for (const test of [...failures, ...pending]) check.note(test.title, false, test.err.message?.split('\n')[0] ?? 'it did not run');
   } catch (error) {
     check.note('it runs', false, `${error.message}: ${err || out}`);
   }

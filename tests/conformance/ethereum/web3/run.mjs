@@ -66,6 +66,7 @@ async function useTools(name, some, found) {
         contracts,
         contractsFile: file,
       }).catch(error => check.note('it runs', false, error.message));
+      if (check.facts.size === 0) check.note('it runs', false, 'it checked nothing');
       found[tool] = check.facts;
     }
     await chain.agree();

@@ -5,7 +5,7 @@
 // The network is fresh: two peers, one etcdraft orderer, and nobody has joined the channel. wire/network.mjs describes its descriptor.
 //   node run.mjs DESCRIPTOR.json [--only gateway,deliver] [--record]
 // A recorded text that ends in "…" is compared up to there.
-import { readFileSync, writeFileSync } from 'node:fs';
+import { readFileSync, realpathSync, writeFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { parseArgs } from 'node:util';
 import { Suite } from './suite.mjs';
@@ -85,4 +85,4 @@ async function main() {
   process.exitCode = differences.length > 0 ? 1 : 0;
 }
 
-if (process.argv[1] === fileURLToPath(import.meta.url)) await main();
+if (realpathSync(process.argv[1]) === fileURLToPath(import.meta.url)) await main();
