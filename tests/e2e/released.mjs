@@ -9,14 +9,14 @@
 //   --archives tools,fabric      check only the stored archives with these names, one at a time
 //   --unused FILE                with --archives: write the corrections that were not needed to this file
 //   --jobs 3                     with --stored: how many archives to check at a time
-import { execFileSync, spawn } from 'node:child_process';
+import { execFileSync, spawn, spawnSync } from 'node:child_process';
 import { once } from 'node:events';
 import { existsSync, mkdtempSync, readFileSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
 import { request } from 'node:https';
 import { tmpdir } from 'node:os';
 import { basename, dirname, join } from 'node:path';
 import { Corrections, ask, askOne, compare, load } from '../released/answers.mjs';
-import { archiveNames, parseArchiveNames, requiredArchives, workspaceNames } from '../released/archives.mjs';
+import { archiveNames, chainReleaseOf, isOmitted, parseArchiveNames, requiredArchives, workspaceNames } from '../released/archives.mjs';
 import { deployments } from '../released/deployments.mjs';
 import { Development } from '../released/development.mjs';
 import { goOn } from '../released/go_on.mjs';
@@ -29,8 +29,10 @@ import { scenario, skip } from './harness/runner.mjs';
 
 const kJobs = 3;
 const recorded = join(root, 'tests/released'), shared = join(process.env.HANSE_SHARED ?? join(root, '../shared'), 'data/released');
-const foldersIn = folder => (existsSync(folder) ? readdirSync(folder) : []).map(name => join(folder, name)).filter(each => existsSync(join(each, 'chain.tar.xz')));
-const recordedSurface = folder => readFileSync(join(folder, 'surface.txt'), 'utf8').trim().split('\n');
+const releasesIn = folder => (existsSync(folder) ? readdirSync(folder) : []).filter(name => /^[0-9a-f]{7,}$/.test(name));
+const foldersIn = folder => releasesIn(folder).map(name => join(folder, name));
+const releases = releasesIn(recorded);
+const recordedSurface = release => readFileSync(join(recorded, release, 'surface.txt'), 'utf8').trim().split('\n');
 const corrections = new Corrections(join(recorded, 'corrections.txt'));
 // Of these each node answers the same about a block, whatever came after it.
 const isOfOneBlock = ([method, block]) => ['eth_getBlockByNumber', 'eth_getBlockReceipts'].includes(method) && /^0x/.test(block);
@@ -56,6 +58,14 @@ async function askDevelopment(questions) {
   return answers;
 }
 
+// Returns the broken promises in the surfaces of all releases that use the chain of `chainRelease`.
+async function checkSurfaces(chain, chainRelease) {
+  const users = releases.filter(release => chainReleaseOf(release) === chainRelease && !isOmitted(release, 'surface'));
+  if (users.length === 0) return [];
+  const current = await surfaceOf(chain);
+  return users.flatMap(release => compareSurface(recordedSurface(release), current));
+}
+
 async function checkStored(chain, folder) {
   const lines = load(join(folder, 'answers.jsonl.xz')), isOfDevelopment = ([[first]]) => first === 'dev', ofChain = lines.filter(line => !isOfDevelopment(line)), breaks = [];
   const check = async (some, answer) => breaks.push(...compare(some, await answer(some.map(([question]) => question)), corrections));
@@ -63,7 +73,7 @@ async function checkStored(chain, folder) {
   await check(ofChain, questions => ask(chain, questions));
   if (folder.startsWith(recorded)) {
     await check(lines.filter(isOfDevelopment), askDevelopment);
-    breaks.push(...compareSurface(recordedSurface(folder), await surfaceOf(chain)));
+    breaks.push(...await checkSurfaces(chain, basename(folder)));
     assert(/result/.test(await askOverTls(chain)), 'no answer over TLS');
   }
   await goOn(chain);
@@ -95,9 +105,15 @@ function assertPassed({ status, output }) {
   assert(status === 0, output.match(/^FAILED: ([^]*)/m)?.[1].trim() ?? `exit status ${status}`);
 }
 
+// Returns why this machine cannot check a workspace, or '' if it can.
+function workspaceProblem(name) {
+  if (name === 'tikv' && spawnSync('strace', ['-e', 'trace=none', 'true']).status !== 0) return 'strace cannot run';
+  return sandboxProblem();
+}
+
 // Checks every release's archive of this name.
 async function checkArchives(name) {
-  const isWorkspace = workspaceNames.includes(name), problem = isWorkspace && sandboxProblem();
+  const isWorkspace = workspaceNames.includes(name), problem = isWorkspace && workspaceProblem(name);
   for (const archive of archivesNamed(name)) {
     const what = `what ${archive} holds`;
     if (problem) skip(what, problem);
@@ -127,8 +143,10 @@ async function checkConcurrently() {
 async function stored() {
   await scenario('every release has its archives', () => {
     for (const name of archiveNames) assert(archivesNamed(name).length > 0, `no release has recorded ${name}.tar.xz`);
-    for (const folder of foldersIn(recorded))
-      for (const name of requiredArchives(basename(folder))) assert(existsSync(join(folder, `${name}.tar.xz`)), `${folder} lacks ${name}.tar.xz`);
+    for (const release of releases) {
+      const files = [join(chainReleaseOf(release), 'chain.tar.xz'), ...requiredArchives(release).map(name => join(release, `${name}.tar.xz`))];
+      for (const file of files) assert(existsSync(join(recorded, file)), `${recorded} lacks ${file}`);
+    }
   });
   const unused = await checkConcurrently();
   // A correction may be about a chain that is not here.
@@ -144,7 +162,7 @@ async function inOneChain() {
   assert(folders.length > 0, `${recorded} has no release ${release}`);
   for (const folder of folders) {
     const [commit, program] = execFileSync(join(recorded, 'build'), [basename(folder)], { encoding: 'utf8', stdio: ['ignore', 'pipe', 'inherit'] }).trim().split(' ');
-    await inChain(`${commit} and this build in one chain`, join(folder, 'chain.tar.xz'), chain => neighbours(chain, program));
+    await inChain(`${commit} and this build in one chain`, join(recorded, chainReleaseOf(commit), 'chain.tar.xz'), chain => neighbours(chain, program));
   }
 }
 

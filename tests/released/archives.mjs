@@ -4,16 +4,21 @@
 import { readFileSync } from 'node:fs';
 
 // Each of these is a module in workspaces/.
-export const workspaceNames = ['tools', 'operations', 'deployment', 'nodes', 'consortium', 'fabric'];
+export const workspaceNames = ['tools', 'operations', 'tikv', 'deployment', 'nodes', 'consortium', 'fabric'];
 // The slowest come first. deployments.mjs describes groups, sites and access.
 export const archiveNames = ['chain', 'groups', 'sites', 'access', ...workspaceNames];
 
-// Returns the names that omitted.txt does not excuse.
-export function requiredArchives(release) {
+// A release that omits its chain uses this earlier release's chain for its surface and to run alongside the current build.
+const kBorrowedChains = { '7fb3ef4': '5a6b911' };
+export const chainReleaseOf = release => kBorrowedChains[release] ?? release;
+
+// Returns whether omitted.txt excuses an archive, or with the name `surface` the file surface.txt.
+export function isOmitted(release, name) {
   const lines = readFileSync(new URL('omitted.txt', import.meta.url), 'utf8').split('\n').map(line => line.split(' | '));
-  const omitted = lines.filter(([commit]) => commit === release).flatMap(([, names]) => names.split(' '));
-  return archiveNames.filter(name => !omitted.includes(name));
+  return lines.some(([commit, names]) => commit === release && names.split(' ').includes(name));
 }
+
+export const requiredArchives = release => archiveNames.filter(name => !isOmitted(release, name));
 
 // Returns the names in an option's comma-separated value.
 export function parseArchiveNames(list) {

@@ -8,7 +8,7 @@ import { execFileSync } from 'node:child_process';
 import { cpSync, existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { parseArchiveNames, requiredArchives, workspaceNames } from './archives.mjs';
+import { chainReleaseOf, isOmitted, parseArchiveNames, requiredArchives, workspaceNames } from './archives.mjs';
 import { inSandbox } from './workspaces/sandbox.mjs';
 
 const here = fileURLToPath(new URL('.', import.meta.url));
@@ -23,7 +23,7 @@ const { openStored, pack, startInStep } = await import('./stored_chain.mjs');
 const { tell } = await import('./story.mjs');
 const { surfaceOf } = await import('./surface.mjs');
 
-const folder = join(here, commit), archive = join(folder, 'chain.tar.xz');
+const folder = join(here, commit), archive = join(here, chainReleaseOf(commit), 'chain.tar.xz');
 const kStateful = /Filter|eth_(un)?subscribe|[sS]end(Raw)?Transaction|rpc\.discover/;   // held by the tests of their clients
 
 async function inCopy(use) {
@@ -80,15 +80,22 @@ async function recordChain() {
   } finally { chain.end(); }
 }
 
-// Asked of two copies on other ports, seconds apart: what differs is no promise.
-async function recordAnswers() {
-  const first = await inCopy(async chain => {
+// Sends every request once, and writes the surface afterwards, because some metrics appear only then. Returns the requests
+// and their responses.
+function recordSurface() {
+  return inCopy(async chain => {
     const questions = await questionsOf(chain), answers = await ask(chain, questions);
     const all = [...(await rpc(chain.web3(0), 'rpc.discover')).methods, ...(await rpc(chain.native(0), 'rpc.discover')).methods].map(({ name }) => name);
     const left = all.filter(name => !kStateful.test(name) && !questions.some(([method]) => method === name));
     if (left.length) throw new Error(`questions.mjs asks nothing of ${left.join(', ')}`);
-    return { questions, answers, surface: await surfaceOf(chain) };
+    if (!isOmitted(commit, 'surface')) writeFileSync(join(folder, 'surface.txt'), (await surfaceOf(chain)).join('\n') + '\n');
+    return { questions, answers };
   });
+}
+
+// Asked of two copies on other ports, seconds apart: what differs is no promise.
+async function recordAnswers() {
+  const first = await recordSurface();
   const development = await develop();
   const second = await inCopy(chain => ask(chain, first.questions)), again = await develop();
   const lines = [...first.questions.map((question, i) => [question, common(first.answers[i], second[i], question[0])]),
@@ -96,12 +103,12 @@ async function recordAnswers() {
 
   const text = lines.map(line => JSON.stringify(line)).join('\n') + '\n';
   writeFileSync(join(folder, 'answers.jsonl.xz'), execFileSync('xz', ['-9e', '-c'], { input: text, maxBuffer: 1 << 28 }));
-  writeFileSync(join(folder, 'surface.txt'), first.surface.join('\n') + '\n');
-  console.log(`${folder}: ${lines.length} answers, ${first.surface.length} lines of surface`);
+  console.log(`${folder}: ${lines.length} answers`);
 }
 
 async function record(name) {
   const file = join(folder, `${name}.tar.xz`);
+  if (isOmitted(commit, name)) throw new Error(`omitted.txt lists ${name} for ${commit}`);
   if (name === 'chain') {
     await recordChain();
     await recordAnswers();
@@ -115,3 +122,4 @@ async function record(name) {
 provideCompanions();
 mkdirSync(folder, { recursive: true });
 for (const name of parseArchiveNames(option('archives', requiredArchives(commit).join()))) await record(name);
+if (isOmitted(commit, 'chain') && !option('archives', '')) await recordSurface();
