@@ -7,7 +7,8 @@
 //   --baseline PATH   --only pbft|raft|rpbft   --form air|pro   --rounds 3   --down-ms 500
 //   --only kill: instead, the time to restart after SIGKILL (kill.mjs)
 import { readFile } from 'node:fs/promises';
-import { Chain, accounts, hanse, now, option, rpc, sleep, transfer, until } from '../tests/e2e/harness/chain.mjs';
+import { Chain, accounts, hanse, now, option, rpc, sleep, until } from '../tests/e2e/harness/chain.mjs';
+import { Client } from '../tests/e2e/harness/load.mjs';
 import { summary, table } from './figures.mjs';
 
 if (option('only', '') === 'kill') {
@@ -21,48 +22,17 @@ const kinds = { pbft: {}, raft: {}, rpbft: { nodes: 5, args: ['--epoch-sealers',
 const periods = { quiet: 'no restart', stop: 'node stops', start: 'node returns', exit: 'SIGTERM to exit' };
 const settleMs = 1_000, timeoutMs = 60_000;
 
-// Sends one transfer after another, and records the longest time between two receipts.
-class Load {
-  gapMs = 0;
-  isOver = false;
-
-  /** @param {string} url */
-  constructor(url) {
-    this.url = url;
-    this.committedAt = now();
-    this.running = this.run();
-    this.running.catch(() => {}); // end() reports the error.
-  }
-
-  async run() {
-    let nonce = Number(await rpc(this.url, 'eth_getTransactionCount', accounts[1].address, 'latest'));
-    while (!this.isOver) {
-      const hash = await rpc(this.url, 'eth_sendRawTransaction', await transfer(accounts[1], nonce++, accounts[9].address));
-      while (!(await rpc(this.url, 'eth_getTransactionReceipt', hash))) {
-        if (now() - this.committedAt > timeoutMs) throw new Error(`no receipt for ${hash}`);
-        await sleep(2);
-      }
-      this.gapMs = Math.max(this.gapMs, now() - this.committedAt);
-      this.committedAt = now();
-    }
-  }
-
-  /**
-   * Returns the longest gap while `action` runs, including a gap that is still open when it ends.
-   * @param {() => Promise<unknown>} action
-   */
-  async gapDuring(action) {
-    this.gapMs = 0;
-    await action();
-    const endedAt = now();
-    await until('the next commit', timeoutMs, () => this.committedAt > endedAt);
-    return this.gapMs;
-  }
-
-  end() {
-    this.isOver = true;
-    return this.running;
-  }
+/**
+ * Returns the longest gap between two receipts while `action` runs, including a gap that is still open when it ends.
+ * @param {Client} client
+ * @param {() => Promise<unknown>} action
+ */
+async function gapDuring(client, action) {
+  client.longestReceiptMs = 0;
+  await action();
+  const count = client.receipts.length;
+  await until('the next commit', timeoutMs, () => client.receipts.length > count);
+  return client.longestReceiptMs;
 }
 
 /** @param {Chain} chain @param {number} node */
@@ -78,23 +48,23 @@ async function exitOf(pid) {
 /** Restarts one node under load. Returns a figure in ms for each of `periods`. @param {Chain} chain @param {number} node */
 async function restart(chain, node) {
   const pid = chain.pids()[node], other = (node + 2) % 4;
-  const load = new Load(chain.web3(other));
-  await load.gapDuring(() => sleep(settleMs / 2));
-  const quiet = await load.gapDuring(() => sleep(settleMs));
+  const client = new Client(chain.web3(other), accounts[1], { retry: 'nothing', pollMs: 2, pauseMs: 0, timeoutMs });
+  await gapDuring(client, () => sleep(settleMs / 2));
+  const quiet = await gapDuring(client, () => sleep(settleMs));
   let exit = 0;
-  const stop = await load.gapDuring(async () => {
+  const stop = await gapDuring(client, async () => {
     const signalledAt = now();
     process.kill(pid, 'SIGTERM');
     await exitOf(pid);
     exit = now() - signalledAt;
     await sleep(downMs);
   });
-  const start = await load.gapDuring(async () => {
+  const start = await gapDuring(client, async () => {
     chain.startNode(node).unref();
     await until(`node ${node} catches up`, timeoutMs, async () => (await heightOf(chain, other)) <= (await heightOf(chain, node)));
     await sleep(settleMs);
   });
-  await load.end();
+  await client.stop();
   return { quiet, stop, start, exit };
 }
 

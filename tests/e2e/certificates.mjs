@@ -9,7 +9,8 @@ import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { connectTls, served } from './harness/tls-client.mjs';
 import { skip } from './harness/runner.mjs';
-const { accept, accounts, assert, ethers, get, hanse, option, rpc, sleep, transfer, until } = await import('./harness/chain.mjs');
+const { accept, assert, get, hanse, option, rpc, until } = await import('./harness/chain.mjs');
+const { Clients } = await import('./harness/load.mjs');
 
 const run = (program, ...args) => {
   const { status, stdout, stderr, error } = spawnSync(program, args, { encoding: 'utf8', timeout: 60_000 });
@@ -22,35 +23,6 @@ const refused = async (chain, i, reason) =>
 const peers = (chain, ...counts) => until(`the nodes have ${counts} peers`, 30_000, () =>
   chain.status().every((node, i) => node.peers === counts[i]));
 
-// One client for each node: it goes on to the next transfer when it was told that the last one is decided.
-class Load {
-  constructor(chain) {
-    this.chain = chain;
-    this.told = [];
-    this.clients = [0, 1, 2, 3].map(i => this.send(i));
-  }
-  async send(i) {
-    for (let nonce = 0; !this.ends; nonce++) {
-      const signed = await transfer(accounts[i], nonce, accounts[9].address);
-      const { hash } = ethers.Transaction.from(signed);
-      for (let receipt, sent = false; !receipt && !this.ends;) {   // its node may be away, or start again
-        if (!sent) sent = await rpc(this.chain.web3(i), 'eth_sendRawTransaction', signed).catch(() => false);
-        receipt = await rpc(this.chain.web3(i), 'eth_getTransactionReceipt', hash).catch(() => { sent = false; });
-        if (receipt) this.told.push({ hash, block: receipt.blockHash });
-        else await sleep(20);
-      }
-    }
-  }
-  async goesOn(chain, count = 5) {
-    const before = this.told.length;
-    await until('clients are served', 30_000, () => this.told.length >= before + count);
-  }
-  async end() {
-    this.ends = true;
-    await Promise.all(this.clients);
-  }
-}
-
 async function expiresAndIsRenewed(chain, load) {
   const before = await refused(chain, 0, 'certificate');
   const folder = join(chain.dir, 'node3'), conf = name => join(folder, 'conf', name), ca = name => join(chain.dir, 'ca', name);
@@ -59,7 +31,7 @@ async function expiresAndIsRenewed(chain, load) {
   assert(asked.status === 0 && late.status === 0, `a certificate of the past: ${asked.text}${late.text}`);
   process.kill(chain.pids()[3], 'SIGHUP');
   await until('the node says that its certificate has expired', 20_000, async () => /tls\.crt expired on/.test(await page(chain, 3, 'problems')));
-  await load.goesOn(chain);
+  await load.advance(5, 30_000);
   assert(chain.status()[3].peers === 3, 'open sessions ended because a certificate expired');
   process.kill(chain.pids()[3]);
   await until('node3 stops', 20_000, () => !chain.status()[3].running);
@@ -69,7 +41,7 @@ async function expiresAndIsRenewed(chain, load) {
   assert(doctor.status === 1 && command, `hanse doctor: ${doctor.text}`);
   chain.run(...command[1].split(' '));
   await peers(chain, 3, 3, 3, 3);
-  await load.goesOn(chain);
+  await load.advance(5, 30_000);
   assert(!/"certificate"/.test(await page(chain, 3, 'problems')), 'the problem stays');
   console.log(`expired: refused, and back after \`hanse ${command[1].replace(folder, 'node3')}\``);
 }
@@ -82,14 +54,14 @@ async function authorityIsReplaced(chain, load) {
   assert(early.status === 1 && /renew that certificate first/.test(early.text), `taken out too early: ${early.text}`);
   for (let i = 0; i < chain.count; i++) {
     chain.run('certificate', 'renew', join(chain.dir, `node${i}`));
-    await load.goesOn(chain, 2);
+    await load.advance(2, 30_000);
   }
   chain.run('client', 'renew', chain.dir, 'sdk');
   assert(lost() === before, 'a session ended though both authorities are trusted');
   chain.run('certificate', 'distrust', chain.dir, old);
   await until('sessions under the old one are replaced', 20_000, () => lost() > before);
   await peers(chain, 3, 3, 3, 3);
-  await load.goesOn(chain);
+  await load.advance(5, 30_000);
   const left = chain.json('certificate', 'show', chain.dir).certificates;
   assert(left.every(one => one.issuer !== old && one.name !== old), `${old} is still there`);
   const problems = await Promise.all([0, 1, 2, 3].map(i => page(chain, i, 'problems')));
@@ -117,12 +89,11 @@ async function nodeIsRevoked(chain, load) {
   chain.run('certificate', 'revoke', chain.dir, 'node2');
   await peers(chain, 2, 2, 0, 2);
   await until('it is refused, and counted', 20_000, async () => await refused(chain, 0, 'revoked') > before);
-  const sent = load.told.length;
-  await until('the other three go on', 30_000, () => load.told.length > sent + 5);
+  await load.advance(6, 30_000); // The other three nodes continue.
   assert(/"no_peers"/.test(await page(chain, 2, 'problems')), 'the revoked node does not notice');
   chain.run('certificate', 'renew', join(chain.dir, 'node2'), '--new-key');
   await peers(chain, 3, 3, 3, 3);
-  await load.goesOn(chain);
+  await load.advance(5, 30_000);
   console.log('node: revoked, refused, and back with another key');
 }
 
@@ -158,7 +129,7 @@ await accept('certificates', {}, async chain => {
   clockIsAhead(chain);
   chain.start();
   await peers(chain, 3, 3, 3, 3);
-  const load = new Load(chain), clock = run('sh', '-c', 'command -v faketime').status === 0;
+  const load = new Clients([0, 1, 2, 3].map(i => chain.web3(i))), clock = run('sh', '-c', 'command -v faketime').status === 0;
   if (!clock) skip('an expired certificate', 'faketime is not installed');
   for (let round = 0; round < option('rounds', 3); round++) {
     if (clock) await expiresAndIsRenewed(chain, load);
@@ -166,11 +137,11 @@ await accept('certificates', {}, async chain => {
     await clientIsRevoked(chain, `payments${round}`);
     await nodeIsRevoked(chain, load);
   }
-  await load.end();
+  await load.stop();
   await chain.agree(30_000);
-  for (const { hash, block } of load.told)
+  for (const { transactionHash: hash, blockHash: block } of load.receipts)
     for (let i = 0; i < chain.count; i++)
       assert((await rpc(chain.web3(i), 'eth_getTransactionReceipt', hash))?.blockHash === block, `node${i} lost ${hash}`);
   assert(existsSync(join(chain.dir, 'ca/issued')), 'no copies of what was issued');
-  console.log(`${load.told.length} transfers that clients were told of: all there, on all nodes`);
+  console.log(`${load.receipts.length} transfers that clients were told of: all there, on all nodes`);
 });

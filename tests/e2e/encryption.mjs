@@ -14,7 +14,8 @@ import { once } from 'node:events';
 import { cpSync, existsSync, mkdirSync, mkdtempSync, readFileSync, readdirSync, renameSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
-const { Client, accept, accounts, assert, hanse, option, rpc, setKey, sleep, until } = await import('./harness/chain.mjs');
+const { accept, accounts, assert, hanse, option, rpc, setKey, sleep, until } = await import('./harness/chain.mjs');
+const { Client } = await import('./harness/load.mjs');
 const { startVault } = await import('./encryption/vault.mjs');
 
 const quick = option('quick', 0), outside = mkdtempSync(join(tmpdir(), 'hanse-keys-'));
@@ -282,7 +283,7 @@ async function rotateUnderLoad(chain, nodes) {
   const client = new Client(chain.web3(0), accounts[1]), second = put('password-2', 'quite another horse\n');
   const [before] = await expectEncrypted('status', nodeOf(chain, 0));
   const [after] = await expectEncrypted('rotate', nodeOf(chain, 0), '--cipher', 'sm4-gcm', '--password-file', second);
-  await client.end();
+  await client.stop();
   same([after.cipher, after.earlier_keys, after.key !== before.key, nodes[0].exitCode], ['sm4-gcm', 1, true, null]);
   const headers = filesIn(nodeOf(chain, 0)).map(bytesOf).filter(bytes => bytes.subarray(0, 8).toString() === 'HANSEENC');
   assert(headers.length > 10 && headers.every(header => header[9] === 2), 'a file is still under AES');
@@ -290,7 +291,7 @@ async function rotateUnderLoad(chain, nodes) {
   nodes[0] = await start(chain, 0);
   await until('node0 has all that it told', 30_000, () => client.checkAt(chain.web3(0)).then(() => true));
   await expectPlanted(chain);
-  console.log(`rotated to SM4 and another password during ${client.told.length} transfers; the longest took ${client.longest.toFixed(0)} ms`);
+  console.log(`rotated to SM4 and another password during ${client.receipts.length} transfers; the longest took ${client.longestReceiptMs.toFixed(0)} ms`);
 }
 
 async function changedByte(chain, nodes, i) {

@@ -14,7 +14,8 @@ import { join } from 'node:path';
 import { promisify } from 'node:util';
 import { isSanitized, skip } from './harness/runner.mjs';
 import { selectStages } from './harness/stages.mjs';
-const { Client, accept, accounts, assert, hanse, now, option, root, rpc, sleep, until } = await import('./harness/chain.mjs');
+const { accept, accounts, assert, hanse, now, option, root, rpc, sleep, until } = await import('./harness/chain.mjs');
+const { Client } = await import('./harness/load.mjs');
 
 const Socket = createRequire(join(root, 'tests/demo/package.json'))('ws');
 const PATIENCE_MS = 60_000, older = option('older', '');
@@ -69,9 +70,8 @@ async function cycle() {
     await sleep(2500);
     return lost === String(await chain.all(peersLost));
   });
-  const session = await sdkSession(0), client = new Client(chain.web3(1), accounts[1], 0n);
-  client.running.catch(() => {});   // end() tells
-  await eventually('load on group0', () => client.told.length > 20);
+  const session = await sdkSession(0), client = new Client(chain.web3(1), accounts[1], { value: 0n });
+  await eventually('load on group0', () => client.receipts.length > 20);
   const before = resources(0), lost = String(await chain.all(peersLost)), pids = String(await chain.all(i => pidIn(folder(i))));
   const budgetIn = metrics => /^hanse_memory_budget_bytes (.+)$/m.exec(metrics)[1];
   const budget = budgetIn(await page(0, '/metrics'));
@@ -97,7 +97,7 @@ async function cycle() {
     for (const one of [sent[id], meanwhile, await deploy(2, id)]) await holds(3, id, one);
     await group('remove', chain.dir, id);
   }
-  await client.end();
+  await client.stop();
   await client.checkAt(chain.web3(1));
 
   await eventually('the session has heard of each start and stop', () => ids.every(id => /^1+01+0$/.test(session.nodes[id].join(''))));
@@ -105,7 +105,7 @@ async function cycle() {
   assert(lost === String(await chain.all(peersLost)), 'group0 lost a peer');
   assert(pids === String(await chain.all(i => pidIn(folder(i)))), 'a node started again');
   const metrics = await page(0, '/metrics'), after = resources(0);
-  console.log(`${ids.length} groups, the slowest founded in ${Math.round(foundingMs)} ms; ${client.told.length} transfers of group0, the slowest in ${Math.round(client.longest)} ms`);
+  console.log(`${ids.length} groups, the slowest founded in ${Math.round(foundingMs)} ms; ${client.receipts.length} transfers of group0, the slowest in ${Math.round(client.longestReceiptMs)} ms`);
   console.table({ before, most, after });
   assert(!/group="g\d/.test(metrics) && budgetIn(metrics) === budget, 'the metrics show a removed group');
   assert(after.threads === before.threads && most.files > 0 && after.files === 0, 'threads or files stay');

@@ -7,7 +7,8 @@
 //   --blocks 10000 --gap-ms 5000
 import { build, runJavaAgain } from '../conformance/fisco/sdk.mjs';
 import { skip } from './harness/runner.mjs';
-const { accept, accounts, assert, Client, now, option, rpc, until } = await import('./harness/chain.mjs');
+const { accept, accounts, assert, now, option, rpc, until } = await import('./harness/chain.mjs');
+const { Client } = await import('./harness/load.mjs');
 
 const isRaft = option('consensus', 'pbft') === 'raft';
 
@@ -15,8 +16,6 @@ await accept('membership', { room: 1 }, async chain => {
   chain.start();
   const leader = await chain.leaderAmong([0, 1, 2, 3]), stay = [0, 1, 2, 3].filter(i => i !== leader);
   const clients = stay.flatMap(node => [0, 1].map(k => new Client(chain.web3(node), accounts[2 * node + k])));
-  const failed = Promise.race(clients.map(client => client.running));
-  failed.catch(() => {});                                    // looked at where the clients end
   const missing = build(), id = (await rpc(chain.native(leader), 'getSealerList', 'group0', ''))[leader].nodeID;
   if (missing) skip('a client with the Java SDK', missing);
   const sdk = missing ? true : runJavaAgain(chain, 'Watch', [id], stay);
@@ -46,8 +45,8 @@ await accept('membership', { room: 1 }, async chain => {
   const before = await head();
   await until('blocks go on', 60_000, async () => await head() >= before + 20);
   assert(await sdk, 'the SDK noticed it');
-  await Promise.all(clients.map(client => client.end()));
-  const gap = Math.round(Math.max(...clients.map(client => client.longest)));
+  await Promise.all(clients.map(client => client.stop()));
+  const gap = Math.round(Math.max(...clients.map(client => client.longestReceiptMs)));
   console.log(`${clients.reduce((sum, client) => sum + client.nonce, 0)} transfers, the longest took ${gap} ms`);
   assert(gap < option('gap-ms', 5000), `a client waited ${gap} ms`);
   await chain.agree(60_000, node => node.running);

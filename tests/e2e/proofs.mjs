@@ -11,7 +11,8 @@ import { createServer } from 'node:http';
 import { createRequire } from 'node:module';
 import { join } from 'node:path';
 import { json } from 'node:stream/consumers';
-import { accept, accounts, assert, Client, ethers, option, root, rpc, until } from './harness/chain.mjs';
+import { accept, accounts, assert, ethers, option, root, rpc, until } from './harness/chain.mjs';
+import { Client } from './harness/load.mjs';
 import { expectRefusal } from './harness/commands.mjs';
 import { requirePackages } from './harness/npm.mjs';
 
@@ -121,9 +122,9 @@ function checkFile(chain, receipt) {
 async function checkWithGo(chain, blocks) {
   const program = join(root, 'build/proofs/ethereum');
   execFileSync('go', ['build', '-o', program, '.'], { cwd: join(root, 'tests/proofs/ethereum'), stdio: 'inherit', env: { ...process.env, CGO_ENABLED: '0' } });
-  const clients = await Promise.all([0, 1].map(i => Client.resume(chain.web3(i), accounts[6 + i])));
+  const clients = [0, 1].map(i => new Client(chain.web3(i), accounts[6 + i]));
   await until(`${blocks} blocks`, 1_200_000, async () => Number(await rpc(chain.web3(0), 'eth_blockNumber')) >= blocks);
-  await Promise.all(clients.map(client => client.end()));
+  await Promise.all(clients.map(client => client.stop()));
   chain.run('bench', 'erc20', '--rpc', chain.web3(0), '--txs', '3000');
   await deploy(chain.web3(0));
   execFileSync(program, ['chain', chain.web3(0)], { stdio: 'inherit' });

@@ -6,7 +6,8 @@
 import { spawnSync } from 'node:child_process';
 import { renameSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
-import { Client, accept, accounts, assert, hanse, rpc, until } from './harness/chain.mjs';
+import { accept, accounts, assert, hanse, rpc, until } from './harness/chain.mjs';
+import { Client } from './harness/load.mjs';
 
 const consensusAt = async (chain, node) => JSON.parse(await rpc(chain.native(node), 'getConsensusStatus', 'group0', ''));
 const isSilent = async (chain, node) => /^hanse_votes_lost\{.*\} 1$/m.test(await (await fetch(`${chain.console(node)}/metrics`)).text());
@@ -30,18 +31,18 @@ await accept('raft', { nodes: 3, consensus: 'raft' }, async chain => {
   const transfersAt = async (node, meanwhile = () => {}) => {
     const client = new Client(chain.web3(node), accounts[clients.length]);
     clients.push(client);
-    await until('transfers are confirmed', 60_000, () => client.told.length > 5);
+    await until('transfers are confirmed', 60_000, () => client.receipts.length > 5);
     await meanwhile();
-    const before = client.told.length;
-    await until('transfers go on', 60_000, () => client.told.length > before + 10);
-    await client.end();
+    const before = client.receipts.length;
+    await until('transfers go on', 60_000, () => client.receipts.length > before + 10);
+    await client.stop();
   };
   const allIsThere = async what => {
     chain.start();
     await chain.agree(60_000);
     await until('all vote', 60_000, async () => !(await chain.all(node => isSilent(chain, node))).includes(true));
     for (const client of clients) await chain.all(node => client.checkAt(chain.web3(node)));
-    console.log(`${what}: every node has all ${clients.flatMap(client => client.told).length} transfers`);
+    console.log(`${what}: every node has all ${clients.flatMap(client => client.receipts).length} transfers`);
   };
 
   chain.start();

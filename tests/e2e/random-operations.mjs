@@ -62,7 +62,7 @@ async function runProcedures(network, signal) {
     await network.exporter.checkProgress();
     totals.procedures++;
   }
-  await Promise.all(network.loads.map(load => load.pause()));
+  await Promise.all(network.loads.map(load => load.stop()));
   await checkNothingIsLost(network.loads, true);
   for (const group of network.groups) await checkTokenBalances(group);
   await network.exporter.checkRows();

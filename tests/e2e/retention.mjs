@@ -11,7 +11,7 @@ import { once } from 'node:events';
 import { mkdirSync, readFileSync, readdirSync, statSync, writeFileSync } from 'node:fs';
 import { createServer } from 'node:http';
 import { join } from 'node:path';
-import { Load, assertReceiptsAt } from './deploy/load.mjs';
+import { assertReceiptsAt, startLoad } from './deploy/load.mjs';
 import { accept, accounts, assert, get, now, option, rpc, setKey, until } from './harness/chain.mjs';
 import { archiveMetric, setArchive } from './harness/retention.mjs';
 import { page as pageOf } from './harness/site/faults.mjs';
@@ -143,7 +143,7 @@ async function pruneWithStandby(chain) {
   chain.run(...site.addStandby);
   await startWith({ keep_blocks: 1, directory });
 
-  const load = new Load([url, url], 5);
+  const load = startLoad([url, url], 5);
   try {
     let first = await prunePast(1);
     for (let round = 0; round < option('takeovers', 2); round++) {

@@ -4,7 +4,8 @@
 // A committee rotates while clients work, also with a working sealer killed, and no transaction is lost. The dead node leaves,
 // misses its turn and gets no seat until it is back. An idle chain stays idle. `--switch` begins as a PBFT group.
 //   --nodes 7 --working 4 --period 10 --rounds 20 --gap-ms 10000        a large group: --nodes 40 --working 7
-const { accept, accounts, assert, Client, ethers, option, rpc, sleep, until } = await import('./harness/chain.mjs');
+const { accept, accounts, assert, ethers, option, rpc, sleep, until } = await import('./harness/chain.mjs');
+const { Client } = await import('./harness/load.mjs');
 
 const nodes = option('nodes', 7), seats = option('working', 4), period = option('period', 10), rounds = option('rounds', 20);
 const switches = process.argv.includes('--switch');
@@ -30,16 +31,16 @@ await accept('rotation', { nodes, ...genesis }, async chain => {
     assert((await ask('getSystemConfigByKey', key)).value === String(value), `${key} was refused`);
   };
   const underLoad = async (what, work) => {
-    const clients = await Promise.all([0, 1, 2].map(i => Client.resume(chain.web3(i), accounts[i])));
+    const clients = [0, 1, 2].map(i => new Client(chain.web3(i), accounts[i]));
     try {
       await Promise.race([work(), ...clients.map(client => client.running)]);
     } finally {
-      await Promise.all(clients.map(client => client.end()));
+      await Promise.all(clients.map(client => client.stop()));
     }
     await chain.agree(kPatienceMs, node => node.running);
     for (const client of clients) await client.checkAt(chain.web3(3));
-    const gap = Math.round(Math.max(...clients.map(client => client.longest)));
-    console.log(`${what}: round ${(await rotation()).round}, ${clients.flatMap(client => client.told).length} transfers, the longest took ${gap} ms`);
+    const gap = Math.round(Math.max(...clients.map(client => client.longestReceiptMs)));
+    console.log(`${what}: round ${(await rotation()).round}, ${clients.flatMap(client => client.receipts).length} transfers, the longest took ${gap} ms`);
     assert(gap < option('gap-ms', 10_000), `a client waited ${gap} ms`);
   };
 

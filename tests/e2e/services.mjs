@@ -8,10 +8,11 @@
 import { spawn, spawnSync } from 'node:child_process';
 import { cpSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { accept, accounts, assert, ethers, freePorts, hanse, now, option, rpc, sleep, transfer, until } from './harness/chain.mjs';
+import { accept, accounts, assert, clientPauseMs, ethers, freePorts, hanse, now, option, rpc, sleep, transfer, until } from './harness/chain.mjs';
 import { attempt } from './harness/commands.mjs';
 import { generator } from './history/faults.mjs';
-import { RoamingClient, Session, urlOf } from './harness/site/clients.mjs';
+import { Client } from './harness/load.mjs';
+import { Session, urlOf } from './harness/site/clients.mjs';
 import { allReady, faults, page, pidOf } from './harness/site/faults.mjs';
 import { selectStages } from './harness/stages.mjs';
 
@@ -30,35 +31,40 @@ async function roaming(urls, funder) {
   const account = ethers.Wallet.createRandom();
   await rpc(urls[0], 'eth_sendRawTransaction', await transfer(accounts[funder], 0, account.address, 10n ** 9n));
   for (const url of urls) await until('a client has funds', 60_000, async () => Number(await rpc(url, 'eth_getBalance', account.address, 'latest')));
-  const client = new RoamingClient(urls, account);
-  endings.push(() => { client.over = true; });
+  const receiver = ethers.Wallet.createRandom().address;
+  const client = new Client(urls, account, { retry: 'requests', requestMs: 300, pauseMs: 10 + clientPauseMs, nonce: 0, receiver });
+  endings.push(() => client.stop());
   return client;
+}
+async function checkReceived({ receiver, receipts }, url) {
+  const received = Number(await rpc(url, 'eth_getBalance', receiver, 'latest'));
+  assert(received === receipts.length, `${receipts.length} transfers were acknowledged, and ${received} ran`);
 }
 async function begin(chain) {
   chain.start();
   await until('all are connected', 60_000, () => chain.status().every(node => node.peers === chain.count - 1));
 }
 async function settle(chain, clients) {
-  await Promise.all(clients.map(client => client.end()));
+  await Promise.all(clients.map(client => client.stop()));
   await chain.agree(60_000);
-  for (const client of clients) await client.checkAt(chain.web3(0));
+  for (const client of clients) await checkReceived(client, chain.web3(0));
 }
 
 async function turns(chain) {
   await begin(chain);
   const site = siteOf(chain, 0), { node, ...services } = site, rate = option('rate', 1000);
-  const homes = [site.rpc0, site.rpc1].map(one => [urlOf(one), chain.web3(1)]), clients = await Promise.all(homes.map((urls, i) => roaming([...urls], 5 + i)));
+  const homes = [site.rpc0, site.rpc1].map(one => [urlOf(one), chain.web3(1)]), clients = await Promise.all(homes.map((urls, i) => roaming(urls, 5 + i)));
   const load = child('bench', 'transfer', '--rpc', `${chain.web3(2)},${chain.web3(3)}`, '--rate', String(rate), '--txs', String(120 * rate));
-  await until('the load has begun', 120_000, async () => (await rpc(chain.native(2), 'getTotalTransactionCount', 'group0', '')).transactionCount > rate + clients[0].count + clients[1].count);
+  await until('the load has begun', 120_000, async () => (await rpc(chain.native(2), 'getTotalTransactionCount', 'group0', '')).transactionCount > rate + clients[0].receipts.length + clients[1].receipts.length);
   const commits = await Session.open(chain.web3(2)), rows = [];
   const measure = async (what, happen) => {
-    clients.forEach((client, i) => Object.assign(client, { urls: [...homes[i]], longestAnswer: 0, longestReceipt: 0 }));
+    for (const client of clients) Object.assign(client, { urlIndex: 0, longestResponseMs: 0, longestReceiptMs: 0 });
     commits.longestPause = 0;
     await sleep(100);
     await happen();
     await allReady(Object.values(site));
     await sleep(1500);   // peers are handed over
-    const [answer, receipt] = ['longestAnswer', 'longestReceipt'].map(key => Math.round(Math.max(...clients.map(client => client[key]))));
+    const [answer, receipt] = ['longestResponseMs', 'longestReceiptMs'].map(key => Math.round(Math.max(...clients.map(client => client[key]))));
     rows.push({ what, answer, receipt, pause: Math.round(commits.longestPause) });
     console.log(`${what}: the longest wait for an answer ${answer} ms, for a receipt ${receipt} ms; commits paused ${rows.at(-1).pause} ms`);
   };
@@ -78,7 +84,7 @@ async function turns(chain) {
   load.kill();
   await settle(chain, clients);
   await until('three gateways share three peers', 30_000, () => chain.services(0).every(one => one.role === 'rpc' || one.peers > 0));
-  await clients[0].checkAt(urlOf(siteOf(chain, 0).rpc2));
+  await checkReceived(clients[0], urlOf(siteOf(chain, 0).rpc2));
   const late = rows.filter(row => Math.max(row.answer, row.receipt) > waitMs || row.pause > pauseMs);
   assert(late.length === 0, `beyond the bounds: ${late.map(row => row.what).join(', ')}`);
 }
@@ -195,7 +201,7 @@ async function mixed(chain) {
   assert((await load).committed === txs, 'not every transaction was committed');
   await chain.jsonLater('site', 'merge', struck.node.folder);
   await settle(chain, [client]);
-  await client.checkAt(chain.web3(2));
+  await checkReceived(client, chain.web3(2));
   console.log(`two Air nodes and two sites agree after ${txs} transactions and ${count} faults; one site is an Air node again`);
 }
 

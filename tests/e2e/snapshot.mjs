@@ -7,7 +7,8 @@ import { deepStrictEqual as same, rejects } from 'node:assert';
 import { once } from 'node:events';
 import { existsSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { accept, accounts, assert, Client, now, option, rpc, setKey, sleep, until } from './harness/chain.mjs';
+import { accept, accounts, assert, now, option, rpc, setKey, sleep, until } from './harness/chain.mjs';
+import { Client } from './harness/load.mjs';
 
 const receivers = option('accounts', 20_000), txs = option('txs', receivers), kPatience = 3_600_000;
 const headOf = async (chain, i) => Number(await rpc(chain.web3(i), 'eth_blockNumber'));
@@ -86,7 +87,7 @@ await accept('snapshot', { room: 1 }, async chain => {
     console.log(`by replay in ${byReplay.toFixed(1)} s, ${(byReplay / bySnapshot).toFixed(1)} times as long`);
   }
 
-  const clients = await Promise.all([0, 1, 2].map(i => Client.resume(chain.web3(i), accounts[i])));
+  const clients = [0, 1, 2].map(i => new Client(chain.web3(i), accounts[i]));
   await stopNode(chain, 4), forget(chain, 4);
   for (const folder of ['.fetching', '.fetching', '.fetched']) await killWhileItHas(chain, folder);
   console.log(`killed three times under load, it has caught up after ${(await timeJoining(chain, 4)).toFixed(1)} s`);
@@ -99,7 +100,7 @@ await accept('snapshot', { room: 1 }, async chain => {
   renameSync(`${data(chain, 4)}.initialised`, `${data(chain, 4)}.lost`);
   await timeJoining(chain, 4);
   assert(readFileSync(join(chain.dir, 'node4/log/node.log'), 'utf8').split('fetched the snapshot at block').length > 5, 'each of these was by snapshot');
-  await Promise.all(clients.map(client => client.end()));
+  await Promise.all(clients.map(client => client.stop()));
   await checkJoined(chain, old);
 });
 

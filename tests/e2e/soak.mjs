@@ -43,9 +43,9 @@ async function step(network, name, action) {
 }
 
 async function startLoads(network) {
-  for (const group of network.groups) group.load = Object.assign(new GroupLoad(group), { usesWasm: false, intervalMs: 700 }).resume();
-  network.channelLoad = new ChannelLoad(network.nodes).resume();
-  network.tokenLoad = (await new TokenLoad().deploy(network.nodes)).resume();
+  for (const group of network.groups) group.load = Object.assign(new GroupLoad(group), { usesWasm: false, pauseMs: 700 }).start();
+  network.channelLoad = new ChannelLoad(network.nodes).start();
+  network.tokenLoad = (await new TokenLoad().deploy(network.nodes)).start();
 }
 
 async function setUp(network, firstProgram) {
@@ -88,7 +88,7 @@ async function soak(network, firstProgram) {
   const [samples, , ...probeCounts] = await runTogether(signal => injectFaults(network, signal), signal => watchLeaders(network, signal),
     ...network.nodes.map(node => signal => watchAccess(network, node, signal)));
   assert(probeCounts.every(count => count > 0), `a confined reader never saw its own data; complete probes per node: ${probeCounts}`);
-  await Promise.all(network.loads.map(load => load.pause()));
+  await Promise.all(network.loads.map(load => load.stop()));
   await network.tokenLoad.checkBalances();
   await checkNothingIsLost(network.loads, true);
   for (const group of network.groups) await checkTokenBalances(group);

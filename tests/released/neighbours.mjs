@@ -3,7 +3,8 @@
 // Nodes of a release (0 and 1) and of this build (2 and 3) in one chain: they decide together, follow each other as leaders,
 // fetch blocks from each other alone, and help each other after a lost disk.
 import { once } from 'node:events';
-import { Client, accounts, assert, hanse, rpc, until } from '../e2e/harness/chain.mjs';
+import { accounts, assert, hanse, rpc, until } from '../e2e/harness/chain.mjs';
+import { Client } from '../e2e/harness/load.mjs';
 import { goOn } from './go_on.mjs';
 import { loseDisk } from './stored_chain.mjs';
 
@@ -75,15 +76,15 @@ export async function neighbours(chain, release) {
   for (let step = 1; step < 16; step++) {
     const node = Math.log2(step & -step), url = chain.web3((node + 1) % 4);
     await inStep();
-    const clients = await Promise.all(accounts.slice(0, 3).map(account => Client.resume(url, account)));
+    const clients = accounts.slice(0, 3).map(account => new Client(url, account));
     await stop(node);
     programs[node] = isReleased(node) ? hanse : release;
     await start(node);
-    const before = clients[0].told.length;
-    await until('transfers go on', 60_000, () => clients[0].told.length > before + 20);
-    await Promise.all(clients.map(client => client.end()));
+    const before = clients[0].receipts.length;
+    await until('transfers go on', 60_000, () => clients[0].receipts.length > before + 20);
+    await Promise.all(clients.map(client => client.stop()));
     await inStep();
-    for (const client of clients) await client.checkAt(chain.web3(node)), confirmed += client.told.length;
+    for (const client of clients) await client.checkAt(chain.web3(node)), confirmed += client.receipts.length;
   }
   console.log(`  all 16 mixes of the two builds, each reached under load: ${confirmed} transfers, all there`);
   for (const node of [0, 1, 2, 3]) await stop(node);

@@ -4,7 +4,8 @@
 import { spawnSync } from 'node:child_process';
 import { mkdtempSync, readFileSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { Client, accounts, assert, hanse, option, until } from '../harness/chain.mjs';
+import { accounts, assert, hanse, option, until } from '../harness/chain.mjs';
+import { Client } from '../harness/load.mjs';
 import { acceptChannel, load } from './channel.mjs';
 import { withProbe } from './probed.mjs';
 
@@ -76,15 +77,15 @@ async function privateDataOfOneAway(run) {
 
 async function besideAGroup(run) {
   const { chain, network } = run, client = new Client(chain.web3(0), accounts[0]);
-  await until('the group and the channel both commit', kWithinMs, async () => { await run.write(0); return client.told.length >= 20; });
-  await client.end();
+  await until('the group and the channel both commit', kWithinMs, async () => { await run.write(0); return client.receipts.length >= 20; });
+  await client.stop();
   chain.run('group', 'stop', chain.dir, 'group0');
   for (const i of kAll) await run.write(i);
   chain.run('group', 'start', chain.dir, 'group0');
 
-  const stuck = network.peers[0].process(network.propose([['sleep', 3000]])), resumed = await Client.resume(chain.web3(0), accounts[0]);
-  await until('the group commits while a chaincode hangs', kWithinMs, () => resumed.told.length >= 5);
-  await Promise.all([resumed.end(), stuck]);
+  const stuck = network.peers[0].process(network.propose([['sleep', 3000]])), resumed = new Client(chain.web3(0), accounts[0]);
+  await until('the group commits while a chaincode hangs', kWithinMs, () => resumed.receipts.length >= 5);
+  await Promise.all([resumed.stop(), stuck]);
   await chain.agree(kWithinMs);
   console.log('beside a group: each commits while the other works, waits or is stopped');
 }

@@ -217,37 +217,3 @@ export const accounts = Array.from({ length: 10 }, (_, i) => wallet.deriveChild(
 export function transfer(account, nonce, to, value = 1n) {
   return account.signTransaction({ type: 2, chainId: 20200, nonce, to, value, gasLimit: 21000, maxFeePerGas: 0, maxPriorityFeePerGas: 0 });
 }
-
-// One that waits for each receipt before it sends the next transfer. `told`: the hashes of those that it has a receipt of.
-export class Client {
-  /** @type {string} */ url;
-  account;
-  /** @type {bigint} */ value;
-  /** @type {number} */ nonce;
-  /** @type {string[]} */ told;
-
-  static async resume(url, account) { return new Client(url, account, 1n, Number(await rpc(url, 'eth_getTransactionCount', account.address, 'pending'))); }
-  constructor(url, account, value = 1n, nonce = 0) {
-    Object.assign(this, { url, account, value, nonce, longest: 0, told: [] });
-    this.running = this.run();
-  }
-  async run() {
-    while (!this.over) {
-      const began = now();
-      const hash = await rpc(this.url, 'eth_sendRawTransaction', await transfer(this.account, this.nonce++, accounts[9].address, this.value));
-      await until(`a receipt of ${this.account.address}`, 60_000, async () => {
-        const receipt = await rpc(this.url, 'eth_getTransactionReceipt', hash);
-        assert(!receipt || receipt.status === '0x1', `a transfer failed: ${JSON.stringify(receipt)}`);
-        return receipt;
-      });
-      this.told.push(hash);
-      this.longest = Math.max(this.longest, now() - began);
-      if (clientPauseMs) await sleep(clientPauseMs);
-    }
-  }
-  async checkAt(url) {
-    for (const hash of this.told) assert(await rpc(url, 'eth_getTransactionReceipt', hash), `${url} lacks ${hash}`);
-    assert(Number(await rpc(url, 'eth_getTransactionCount', this.account.address, 'latest')) === this.nonce, `${url} has another nonce than ${this.nonce}`);
-  }
-  end() { this.over = true; return this.running; }
-}

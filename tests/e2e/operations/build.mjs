@@ -80,10 +80,10 @@ export async function buildNetwork(network) {
   for (const node of network.nodes) await addFeatures(network, node);
   for (const owner of network.owners) if (random.percent(30)) moveCaOffline(network, owner);
   await network.start(...network.nodes);
-  for (const group of network.groups) group.load = new GroupLoad(group).resume();
+  for (const group of network.groups) group.load = new GroupLoad(group).start();
   if (!network.nodes[0].hasChannel) return;
   await network.run('chaincode', 'deploy', 'sample', '--name', 'basic', '--dir', network.owners[0].dir);
-  network.channelLoad = new ChannelLoad([...network.nodes]).resume();
+  network.channelLoad = new ChannelLoad([...network.nodes]).start();
 }
 
 export function describeNetwork(network) {

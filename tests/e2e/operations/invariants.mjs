@@ -99,9 +99,9 @@ export async function checkIsolated(node) {
 export async function checkInvariants(network) {
   await checkProgress(network.loads);
   // On a busy machine, running clients would add transactions faster than they are verified.
-  await Promise.all(network.loads.map(load => load.pause()));
+  await Promise.all(network.loads.map(load => load.stop()));
   await checkNothingIsLost(network.loads);
-  for (const load of network.loads) load.resume();
+  for (const load of network.loads) load.start();
   await checkRecovered(network.nodes);
   await checkRevokedPartiesAreOut(network);
 }

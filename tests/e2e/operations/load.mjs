@@ -4,7 +4,8 @@
 import { execFile } from 'node:child_process';
 import { randomBytes, randomInt, randomUUID } from 'node:crypto';
 import { promisify } from 'node:util';
-import { assert, ethers, hanse, sleep } from '../harness/chain.mjs';
+import { assert, ethers, hanse } from '../harness/chain.mjs';
+import { Loop } from '../harness/load.mjs';
 import { signNative } from '../history/native.mjs';
 import { calldata, counters } from '../wasm/counters.mjs';
 
@@ -12,37 +13,21 @@ export const kTokenHolder = `0x${'cd'.repeat(20)}`;
 // Creation code that emits Transfer(0, kTokenHolder, 1).
 const kMint = `0x60015f5273${kTokenHolder.slice(2)}5f7f${ethers.id('Transfer(address,address,uint256)').slice(2)}60205fa3`;
 
-export class Load {
+export class Load extends Loop {
   acknowledged = [];
   lastError = 'none';
-  #running;
-  #paused = true;
 
-  resume() {
-    if (!this.#paused) return this;
-    this.#paused = false;
-    this.#running = this.#run();
-    return this;
-  }
-  // Resolves once no request is in flight.
-  pause() {
-    this.#paused = true;
-    return this.#running;
-  }
-  async #run() {
-    while (!this.#paused) {
-      try {
-        this.acknowledged.push(await this.send(this.nodes[randomInt(this.nodes.length)]));
-      } catch (error) {
-        this.lastError = error.message;
-      }
-      await sleep(this.intervalMs);
+  async step() {
+    try {
+      this.acknowledged.push(await this.send(this.nodes[randomInt(this.nodes.length)]));
+    } catch (error) {
+      this.lastError = error.message;
     }
   }
 }
 
 export class GroupLoad extends Load {
-  intervalMs = 300;
+  pauseMs = 300;
   usesWasm = true;
   #key = new ethers.SigningKey(randomBytes(32));
   #counterAddresses = [];
@@ -82,7 +67,7 @@ export class GroupLoad extends Load {
 }
 
 export class ChannelLoad extends Load {
-  intervalMs = 750;
+  pauseMs = 750;
   name = 'channel mychannel';
 
   constructor(nodes) {

@@ -105,7 +105,7 @@ export class Network {
       writeFileSync(join(this.dir, 'transcript'), `${this.transcript.join('\n')}\n${error.stack}\n`);
       console.log(`its files are in ${this.dir}`);
     }
-    await Promise.all(this.loads.map(load => load.pause()));
+    await Promise.all(this.loads.map(load => load.stop()));
     await this.exporter?.stop();
     process.off('exit', cleanUp);
     this.destroy(keep);

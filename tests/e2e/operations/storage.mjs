@@ -78,7 +78,7 @@ export const storageProcedures = {
       const backups = [];
       for (const node of group.nodes) {
         await checkProgress([group.load]);
-        if (node === group.nodes.at(-1)) await group.load.pause();
+        if (node === group.nodes.at(-1)) await group.load.stop();
         await checkNothingIsLost([group.load]);
         backups.unshift({ node, dir: await backUp(network, node) });
       }
@@ -90,7 +90,7 @@ export const storageProcedures = {
       }
       await network.start(...backups.map(({ node }) => node));
       await checkNothingIsLost([group.load]);
-      group.load.resume();
+      group.load.start();
     },
   },
   // Two of four or five PBFT sealers lose their disks. Before that, one survivor and the idle half of each pair fall behind.

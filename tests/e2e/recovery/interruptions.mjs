@@ -3,7 +3,8 @@
 // Storage commands are killed at their system calls. `hanse doctor` names the command, and a second run finishes it.
 import assert from 'node:assert/strict';
 import { cpSync, existsSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { Client, accounts, option, setKey, until } from '../harness/chain.mjs';
+import { accounts, option, setKey, until } from '../harness/chain.mjs';
+import { Client } from '../harness/load.mjs';
 import { attempt, expectOutput } from '../harness/commands.mjs';
 import { atEveryKillPoint } from '../harness/interrupt.mjs';
 
@@ -53,7 +54,7 @@ export async function interruptStorageCommands(operator) {
   for (const group of groups) await operator.continues([0], group);
   const clients = accounts.slice(0, 8).map(account => new Client(chain.web3(0), account));
   await until('300 blocks', 120_000, async () => await operator.height(0) > 300);
-  await Promise.all(clients.map(client => client.end()));
+  await Promise.all(clients.map(client => client.stop()));
   chain.stop();
 
   await killAndRepeat(operator, ['backup', node, backup], { output: backup, verify: () => expectOutput(1, /no database is missing/, 'restore', backup, node) });

@@ -42,7 +42,7 @@ async function commit(node, transactions) {
 
 // Each item of `acknowledged` is a batch.
 export class TokenLoad extends Load {
-  intervalMs = 500;
+  pauseMs = 500;
   name = 'the token in group0';
   holders = Array.from({ length: kHolderCount }, (_, i) => ({ wallet: new ethers.Wallet(ethers.id(`holder ${i}`)), nonce: 0, balance: kInitialBalance }));
   #transferCount = 0;

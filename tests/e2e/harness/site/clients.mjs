@@ -3,55 +3,11 @@
 // Clients of a chain whose processes come and go.
 import { createRequire } from 'node:module';
 import { join } from 'node:path';
-import { assert, clientPauseMs, ethers, now, post, root, rpc, sleep, transfer, until } from '../chain.mjs';
+import { assert, clientPauseMs, now, root, until } from '../chain.mjs';
 
 const Socket = createRequire(join(root, 'tests/demo/package.json'))('ws');
-const kRequestMs = 300;   // then a client asks its next address
 
 export const urlOf = service => `http://127.0.0.1:${service.web3}`;
-
-// Sends one transfer after the other and waits for its receipt. It turns to its next address after an error or 300 ms.
-// What was acknowledged is never sent again: a transfer that is lost stops it.
-export class RoamingClient {
-  /** @type {string[]} */ urls;
-  account;
-  /** @type {string} */ receiver;
-  /** @type {number} */ count;
-
-  constructor(urls, account) {
-    Object.assign(this, { urls, account, receiver: ethers.Wallet.createRandom().address, count: 0, longestAnswer: 0, longestReceipt: 0 });
-    this.running = this.run();
-    this.running.catch(() => {});   // end() throws it
-  }
-  async ask(method, ...params) {
-    const began = now(), body = JSON.stringify({ jsonrpc: '2.0', id: 1, method, params });
-    for (let attempt = 0; ; attempt++) {
-      const patience = kRequestMs * 2 ** Math.min(5, Math.floor(attempt / this.urls.length));
-      const reply = await post(this.urls[0], body, patience).then(({ text }) => JSON.parse(text), error => ({ error }));
-      this.longestAnswer = Math.max(this.longestAnswer, now() - began);
-      if (!reply.error || (attempt > 0 && /already known|nonce too low/.test(reply.error.message))) return reply.result;
-      assert(now() - began < 60_000, `${method}: ${reply.error.message}`);
-      this.urls.push(this.urls.shift());
-    }
-  }
-  async run() {
-    for (; !this.over; this.count++) {
-      const raw = await transfer(this.account, this.count, this.receiver), began = now();
-      await this.ask('eth_sendRawTransaction', raw);
-      await until(`the receipt of acknowledged transfer ${this.count}`, 60_000, () => this.ask('eth_getTransactionReceipt', ethers.keccak256(raw)));
-      this.longestReceipt = Math.max(this.longestReceipt, now() - began);
-      await sleep(10 + clientPauseMs);
-    }
-  }
-  async end() {
-    this.over = true;
-    await this.running;
-  }
-  async checkAt(url) {
-    const received = Number(await rpc(url, 'eth_getBalance', this.receiver, 'latest'));
-    assert(received === this.count, `${this.count} transfers were acknowledged, and ${received} ran`);
-  }
-}
 
 // A WebSocket session that follows the blocks and, if `asks`, sends a request every 5 ms and counts the answers to each.
 export class Session {
