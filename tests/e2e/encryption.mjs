@@ -342,6 +342,8 @@ async function storeAlone() {
     ['storage_kv_test', '*NorInAnEncryptedStore*:AConversion.*:ARotation.*', everyCrash]]) {
     const env = { ...process.env, HANSE_EVERY_WORKLOAD: '1', ...wishes };
     const said = execFileSync(program(test), [`--gtest_filter=${filter}`], { env, encoding: 'utf8', maxBuffer: 1 << 26 });
+    for (const pattern of filter.split(':'))
+      assert(said.match(` OK \\] ${pattern.replaceAll('*', '\\S*')} `), `${test} ran no test that matches ${pattern}`);
     for (const [, counts, name] of said.matchAll(/^(\d+ boundaries.*)\n\[ +OK \] (\S+)/gm)) console.log(`${name}: ${counts}`);
   }
   const [speed] = JSON.parse(execFileSync(program('bench_storage_kv'), ['--benchmark_filter=encrypted', '--benchmark_format=json'], { encoding: 'utf8' })).benchmarks;
