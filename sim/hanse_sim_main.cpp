@@ -37,7 +37,9 @@ int main(int argc, char** argv) {
   std::string plant, output = "text", consensus = "pbft";
   bool trace = false, plants = false, byzantine_only = false, lost_quorum = false, all_probes = false, whole = false;
   bool in_channel = false;
-  const CLI::Option* seeds = app.add_option("--seeds", options.count, "how many seeds to run")->capture_default_str();
+  const CLI::Option* seeds = app.add_option("--seeds", options.count, "how many seeds to run")
+                                 ->check(CLI::PositiveNumber)
+                                 ->capture_default_str();
   app.add_option("--from", options.first, "the first of them")->capture_default_str();
   app.add_option("--seed", seed, "run this one only");
   app.add_flag("--trace", trace, "with --seed: one line for each event");

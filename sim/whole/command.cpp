@@ -60,7 +60,7 @@ int command(int argc, char** argv) {
   std::string plant, output = "text", consensus = "pbft";
   bool whole = false, trace = false, plants = false, all_probes = false;
   app.add_flag("--whole", whole, "what this is about");
-  app.add_option("--seeds", options.count, "how many seeds to run")->capture_default_str();
+  app.add_option("--seeds", options.count, "how many seeds to run")->check(CLI::PositiveNumber)->capture_default_str();
   app.add_option("--from", options.first, "the first of them")->capture_default_str();
   app.add_option("--seed", seed, "run this one only");
   app.add_flag("--trace", trace, "with --seed: what happens, line by line");

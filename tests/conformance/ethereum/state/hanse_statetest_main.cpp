@@ -45,7 +45,7 @@ class Printer {
     std::ostream& out = form_ == Form::json ? std::cerr : std::cout;  // so that the array stands alone
     for (const auto& [reason, count] : left_out_) out << count << " skipped: " << reason << '\n';
     out << passed_ << " passed, " << failed_ << " failed" << std::endl;
-    return failed_ == 0;
+    return passed_ > 0 && failed_ == 0;
   }
 
  private:
