@@ -46,6 +46,7 @@ include(cmake/optimisation.cmake) # optional link-time and profile-guided optimi
 include(cmake/bridge.cmake)       # the Rust static library behind bridge/hanse_bridge.h
 include(cmake/version.cmake)      # the object that knows the commit
 include(cmake/headers.cmake)      # optimisation levels and precompiled headers
+include(cmake/tiers.cmake)        # the function that adds a test
 include(cmake/module.cmake)       # the library, tests and benchmarks of each module in src/MODULES
 include(cmake/page.cmake)         # the console's page, built from web/
 include(cmake/programs.cmake)     # the executables

@@ -1,200 +1,208 @@
 # SPDX-License-Identifier: Apache-2.0
 # Copyright the Hanse authors
-# The tests that CTest runs in addition to the unit tests of each module (module.cmake). Exit code 77 means skipped.
+# The short tests, in addition to each module's unit tests (module.cmake). The first argument is the tier (tiers.cmake).
+# tests/long-tests.ini has the third tier, and tools/tiers checks that no script or stage is left out.
+set(root ${CMAKE_SOURCE_DIR})
 
-# What a script can check of the project itself.
-add_test(NAME tools/modules COMMAND ${Python3_EXECUTABLE} ${CMAKE_SOURCE_DIR}/tools/modules)
-add_test(NAME tools/tidy COMMAND ${Python3_EXECUTABLE} ${CMAKE_SOURCE_DIR}/tools/tidy)
-add_test(NAME tools/docs_check COMMAND ${Python3_EXECUTABLE} ${CMAKE_SOURCE_DIR}/tools/docs_check)
-add_test(NAME tools COMMAND ${Python3_EXECUTABLE} ${CMAKE_SOURCE_DIR}/tools/tools_test)
-add_test(NAME tools/prove COMMAND ${Python3_EXECUTABLE} ${CMAKE_SOURCE_DIR}/tools/prove_test)
-add_test(NAME tools/build COMMAND ${Python3_EXECUTABLE} ${CMAKE_SOURCE_DIR}/tools/build_test)
-add_test(NAME tools/sanitized COMMAND ${CMAKE_SOURCE_DIR}/tools/sanitized_test)
-add_test(NAME tools/test_runner COMMAND node ${CMAKE_SOURCE_DIR}/tests/e2e/harness/runner_test.mjs)
-add_test(NAME tools/test_http COMMAND node ${CMAKE_SOURCE_DIR}/tests/e2e/harness/http_test.mjs)
-add_test(NAME tools/test_isolation COMMAND node ${CMAKE_SOURCE_DIR}/tests/e2e/harness/isolation_test.mjs)
+# The project's checks and tools.
+foreach(tool modules tidy docs_check frozen_check)
+  hanse_test(quick tools/${tool} ${Python3_EXECUTABLE} ${root}/tools/${tool})
+endforeach()
+hanse_test(all tools/tiers ${Python3_EXECUTABLE} ${root}/tools/tiers ${CMAKE_BINARY_DIR})
+hanse_test(all tools/reference ${Python3_EXECUTABLE} ${root}/tools/reference --check $<TARGET_FILE:hanse>)
+hanse_test(all tools ${Python3_EXECUTABLE} ${root}/tools/tools_test)
+hanse_test(all tools/prove ${Python3_EXECUTABLE} ${root}/tools/prove_test)
+hanse_test(all tools/build ${Python3_EXECUTABLE} ${root}/tools/build_test)
+hanse_test(all tools/sanitized ${root}/tools/sanitized_test)
+foreach(part runner http isolation)
+  hanse_test(all tools/test_${part} node ${root}/tests/e2e/harness/${part}_test.mjs)
+endforeach()
 
-# Sanitizers bring their own allocator.
+# Unit tests outside the modules' test programs. Sanitizers bring their own allocator.
 if(CMAKE_BUILD_TYPE STREQUAL "Release")
   add_executable(allocator_test src/server/process/allocator_test_main.cpp src/server/process/allocator.cpp)
   target_link_libraries(allocator_test PRIVATE PkgConfig::jemalloc fmt::fmt Threads::Threads)
-  add_test(NAME server/process/allocator COMMAND allocator_test)
+  hanse_test(quick server/process/allocator allocator_test)
 endif()
+hanse_test(quick contracts/forge ${root}/contracts/forge test)
+hanse_test(all contracts/check ${root}/contracts/check)
+hanse_test(quick contracts/relayer node --test ${root}/contracts/test/exchange/relayer.test.mjs)
+hanse_test(quick fabric/wire/descriptors ${root}/tests/conformance/fabric/descriptors.mjs)
+hanse_test(quick verifiers/typescript npm test --prefix ${root}/verifiers/typescript)
+hanse_test(quick confidential/javascript node --test ${root}/tests/confidential/client.test.mjs
+           ${root}/tests/confidential/wallet.test.mjs ${root}/tests/confidential/independence.test.mjs)
 
-# The contract library: unit, fuzz and invariant tests, then the linters.
-add_test(NAME contracts/forge COMMAND ${CMAKE_SOURCE_DIR}/contracts/forge test)
-add_test(NAME contracts/check COMMAND ${CMAKE_SOURCE_DIR}/contracts/check)
-set_tests_properties(contracts/forge contracts/check PROPERTIES COST 500)
-add_test(NAME contracts/relayer COMMAND node --test ${CMAKE_SOURCE_DIR}/contracts/test/exchange/relayer.test.mjs)
-
-# Fabric's messages in src/fabric/wire, compared with the published ones.
-add_test(NAME fabric/wire/descriptors COMMAND ${CMAKE_SOURCE_DIR}/tests/conformance/fabric/descriptors.mjs)
-
-# Every test of the façades once more, with the codec of a site between them and the node.
-add_test(NAME access/rpc/encoded COMMAND access_rpc_test)
+# The tests of the client APIs again, with the codec of a site between them and the node.
+hanse_test(all access/rpc/encoded access_rpc_test)
 set_tests_properties(access/rpc/encoded PROPERTIES ENVIRONMENT HANSE_PORT=encoded)
 
-# The simulator: some hundred seeds of each size, and proof that it can see.
-if(TARGET hanse-sim AND TARGET hanse)
-  add_test(NAME sim/seeds COMMAND hanse-sim --seeds 3000 --twice-every 50)
-  add_test(NAME sim/seven COMMAND hanse-sim --seeds 500 --nodes 7)
-  add_test(NAME sim/byzantine COMMAND hanse-sim --byzantine-only --seeds 1500 --all-probes)
-  add_test(NAME sim/lost_quorum COMMAND hanse-sim --lost-quorum --seeds 1000 --twice-every 50)
-  add_test(NAME sim/raft COMMAND hanse-sim --consensus raft --seeds 3000 --twice-every 50 --all-probes)
-  add_test(NAME sim/rpbft COMMAND hanse-sim --consensus rpbft --seeds 1000 --twice-every 50)
-  add_test(NAME sim/whole_raft COMMAND hanse-sim --whole --consensus raft --seeds 150 --threads 1 --twice-every 50)
-  add_test(NAME sim/channel COMMAND hanse-sim --channel --seeds 75 --threads 1 --twice-every 20)
-  add_test(NAME sim/channel_byzantine COMMAND hanse-sim --channel --byzantine-only --seeds 100 --threads 1 --twice-every 20)
-  add_test(NAME sim/channel_raft COMMAND hanse-sim --channel --consensus raft --seeds 80 --threads 1 --twice-every 20)
-  add_test(NAME sim/channel_of_three COMMAND hanse-sim --channel --consensus raft --nodes 3 --seeds 100 --threads 1)
-  add_test(NAME sim/handovers COMMAND hanse-sim --handovers --seeds 400 --threads 1 --twice-every 50)
-  add_test(NAME sim/handovers_raft COMMAND hanse-sim --handovers --consensus raft --seeds 400 --threads 1 --twice-every 50)
-  add_test(NAME sim/handovers_channel COMMAND hanse-sim --handovers --channel --seeds 20 --threads 1)
-  add_test(NAME sim/handovers_whole COMMAND hanse-sim --whole --handovers --seeds 50 --threads 1)
-  foreach(plant commit_not_durable no_ancestor_rule mix_views run_twice left_out_forgotten raft_vote_twice raft_half_is_majority
-          lost_disk_votes epoch_end_ignored epoch_end_not_durable nested_unchecked prepare_without_parent sync_unchecked
-          any_view_prepared votes_below_base strangers_count raft_any_log_wins raft_old_vote_counts)
-    add_test(NAME sim/channel_${plant} COMMAND hanse-sim --channel --plant ${plant} --threads 1)
-  endforeach()
-  add_test(NAME sim/restored_nonce COMMAND hanse-sim --seed 717062)   # a leader seals upon proposals that it restored
-  add_test(NAME sim/clocks_set_right COMMAND hanse-sim --seed 535865)   # most clocks jumped ahead and back
-  add_test(NAME sim/early_next_proposal COMMAND hanse-sim --seed 30086289)   # the next leader has proposed already
-  add_test(NAME sim/plants COMMAND ${CMAKE_SOURCE_DIR}/tests/sim/plants $<TARGET_FILE:hanse-sim> $<TARGET_FILE:hanse>)
-  add_test(NAME sim/whole COMMAND hanse-sim --whole --seeds 300 --threads 1 --twice-every 50)
-  add_test(NAME sim/whole_standbys COMMAND hanse-sim --whole --standbys --seeds 300 --threads 1 --twice-every 50 --all-probes)
-  add_test(NAME sim/whole_rotation COMMAND hanse-sim --whole --consensus rpbft --seeds 30 --threads 1 --twice-every 20)
-  add_test(NAME sim/lost_body COMMAND hanse-sim --whole --seed 700109)   # a body is dropped while it arrives once more
-  add_test(NAME sim/needed_clock COMMAND hanse-sim --whole --standbys --seed 9938)   # every quorum needs a sealer that is a day behind
-  add_test(NAME sim/removed_behind COMMAND hanse-sim --whole --seed 7969)   # a group stalls after a removal
-  add_test(NAME sim/old_statuses COMMAND hanse-sim --whole --seed 43020)   # a site sends them again and again
-  add_test(NAME sim/observers_backlog COMMAND hanse-sim --consensus rpbft --seed 34795)   # which no sealer knows
-  set_tests_properties(sim/seeds sim/seven sim/byzantine sim/lost_quorum sim/plants PROPERTIES RUN_SERIAL ON COST 2000 TIMEOUT 1200)   # on all cores
-  set_tests_properties(sim/whole sim/lost_body PROPERTIES COST 1000 TIMEOUT 1200)
-endif()
+# These cases need a server, so the export test runs them.
+set_tests_properties(apps/export/sql PROPERTIES ENVIRONMENT GTEST_FILTER=-SqlServer.*:PostgresqlServer.*:MysqlServer.*)
+set_tests_properties(apps/export/streams PROPERTIES ENVIRONMENT GTEST_FILTER=-KafkaSinkTest.*)
 
-set_tests_properties(storage/ledger PROPERTIES COST 1000)   # the longest begins first, beside the others
+# The simulator. The quick tier has the seeds that once found a bug, and a sample of each mode.
+function(hanse_simulation tier name)
+  hanse_test(${tier} sim/${name} hanse-sim ${ARGN})
+endfunction()
+hanse_simulation(quick sample_pbft --seeds 300 --from 3001 --threads 1)
+hanse_simulation(quick sample_raft --consensus raft --seeds 300 --from 3001 --threads 1)
+hanse_simulation(quick whole_rotation --whole --consensus rpbft --seeds 30 --threads 1 --twice-every 20)
+hanse_simulation(quick handovers_whole --whole --handovers --seeds 50 --threads 1)
+hanse_simulation(quick handovers_channel --handovers --channel --seeds 20 --threads 1)
+hanse_simulation(quick restored_nonce --seed 717062)   # a leader seals upon proposals that it restored
+hanse_simulation(quick clocks_set_right --seed 535865)   # most clocks jumped ahead and back
+hanse_simulation(quick early_next_proposal --seed 30086289)   # the next leader has proposed already
+hanse_simulation(quick lost_body --whole --seed 700109)   # a body is dropped while it arrives once more
+hanse_simulation(quick needed_clock --whole --standbys --seed 9938)   # every quorum needs a sealer that is a day behind
+hanse_simulation(quick removed_behind --whole --seed 7969)   # a group stalls after a removal
+hanse_simulation(quick old_statuses --whole --seed 43020)   # a site sends them again and again
+hanse_simulation(quick observers_backlog --consensus rpbft --seed 34795)   # which no sealer knows
+hanse_simulation(all seeds --seeds 3000 --twice-every 50)
+hanse_simulation(all seven --seeds 500 --nodes 7)
+hanse_simulation(all byzantine --byzantine-only --seeds 1500 --all-probes)
+hanse_simulation(all lost_quorum --lost-quorum --seeds 1000 --twice-every 50)
+hanse_simulation(all raft --consensus raft --seeds 3000 --twice-every 50 --all-probes)
+hanse_simulation(all rpbft --consensus rpbft --seeds 1000 --twice-every 50)
+hanse_simulation(all whole --whole --seeds 300 --threads 1 --twice-every 50)
+hanse_simulation(all whole_raft --whole --consensus raft --seeds 150 --threads 1 --twice-every 50)
+hanse_simulation(all whole_standbys --whole --standbys --seeds 300 --threads 1 --twice-every 50 --all-probes)
+hanse_simulation(all channel --channel --seeds 75 --threads 1 --twice-every 20)
+hanse_simulation(all channel_byzantine --channel --byzantine-only --seeds 100 --threads 1 --twice-every 20)
+hanse_simulation(all channel_raft --channel --consensus raft --seeds 80 --threads 1 --twice-every 20)
+hanse_simulation(all channel_of_three --channel --consensus raft --nodes 3 --seeds 100 --threads 1)
+hanse_simulation(all handovers --handovers --seeds 400 --threads 1 --twice-every 50)
+hanse_simulation(all handovers_raft --handovers --consensus raft --seeds 400 --threads 1 --twice-every 50)
+foreach(plant commit_not_durable no_ancestor_rule mix_views run_twice left_out_forgotten raft_vote_twice raft_half_is_majority
+        lost_disk_votes epoch_end_ignored epoch_end_not_durable nested_unchecked prepare_without_parent sync_unchecked
+        any_view_prepared votes_below_base strangers_count raft_any_log_wins raft_old_vote_counts)
+  hanse_simulation(all channel_${plant} --channel --plant ${plant} --threads 1)
+endforeach()
+hanse_test(all sim/plants ${root}/tests/sim/plants $<TARGET_FILE:hanse-sim> $<TARGET_FILE:hanse>)
+set_tests_properties(sim/seeds sim/seven sim/byzantine sim/lost_quorum sim/plants PROPERTIES RUN_SERIAL ON COST 2000)   # on all cores
 
-# Without the archive of tests it is skipped.
-add_test(NAME system/statetests COMMAND ${CMAKE_SOURCE_DIR}/tests/e2e/statetests.mjs --sample)
-set_tests_properties(system/statetests PROPERTIES ENVIRONMENT HANSE_STATETEST=$<TARGET_FILE:hanse-statetest> TIMEOUT 1200 SKIP_RETURN_CODE 77)
+hanse_test(quick system/statetests ${root}/tests/e2e/statetests.mjs --sample)
+set_tests_properties(system/statetests PROPERTIES ENVIRONMENT HANSE_STATETEST=$<TARGET_FILE:hanse-statetest>)
 
-# Short end-to-end tests, with real processes and clients. `./dev accept NAME` runs the long versions. The tests lease their
-# ports (tests/e2e/harness/ports.mjs), so any of them can run in parallel. Their time limits only detect hangs.
-if(TARGET hanse)
-  function(hanse_system_test name script)
-    add_test(NAME system/${name} COMMAND ${Python3_EXECUTABLE} ${CMAKE_SOURCE_DIR}/tests/e2e/harness/supervise ${script} ${ARGN})
-    set_tests_properties(system/${name} PROPERTIES ENVIRONMENT "HANSE=$<TARGET_FILE:hanse>;HANSE_TIMEOUT_MIN_MS=60000"
-                         TIMEOUT 1200 SKIP_RETURN_CODE 77 COST 100)
-  endfunction()
-  # Runs tests/e2e/NAME.mjs.
-  function(hanse_acceptance_test name)
-    hanse_system_test(${name} ${CMAKE_SOURCE_DIR}/tests/e2e/${name}.mjs ${ARGN})
-  endfunction()
-  # Splits a long script into the entries NAME/FIRST_STAGE, one for each list in PARTS, and NAME/rest. The latter runs all
-  # other stages, so a new stage cannot be forgotten. SKIP lists the stages that only `./dev accept` runs.
-  function(hanse_split_test name)
-    cmake_parse_arguments(PARSE_ARGV 1 test "" "SKIP" "PARTS;ARGS")
-    set(script ${CMAKE_SOURCE_DIR}/tests/e2e/${name}.mjs)
-    foreach(stages IN LISTS test_PARTS)
-      string(REGEX MATCH "[^,]+" first ${stages})
-      hanse_system_test(${name}/${first} ${script} --stages ${stages} ${test_ARGS})
-      set_tests_properties(system/${name}/${first} PROPERTIES COST 500)   # Long tests start first.
-    endforeach()
-    string(JOIN , others ${test_PARTS} ${test_SKIP})
-    hanse_system_test(${name}/rest ${script} --skip ${others} ${test_ARGS})
-    set_tests_properties(system/${name}/rest PROPERTIES COST 500)
-  endfunction()
-  set(light_load --client-pause-ms 100)
-  hanse_acceptance_test(crash --rounds 3 --start-up-ms 60000)
-  hanse_acceptance_test(failover --rounds 1 --gap-ms 60000)
-  hanse_acceptance_test(handover)
-  hanse_acceptance_test(raft)
-  hanse_split_test(recovery PARTS pbft,raft rpbft,groups kills ARGS --syscalls rename --stride 19)
-  hanse_acceptance_test(groups)
-  hanse_acceptance_test(usage)
-  hanse_acceptance_test(environments)
-  hanse_acceptance_test(bench)
-  hanse_acceptance_test(large-state)
-  hanse_acceptance_test(proofs)
-  hanse_acceptance_test(reconcile)
-  hanse_acceptance_test(privacy --sample)
-  hanse_acceptance_test(confidential-model --operations 25)
-  hanse_acceptance_test(confidential --stages sm,wallet)
-  hanse_acceptance_test(snapshot --accounts 5000 ${light_load})
-  hanse_acceptance_test(archive)
-  hanse_acceptance_test(ethereum-migration --skip clique,qbft --stride 9)
-  hanse_acceptance_test(retention)
-  hanse_split_test(export PARTS faults)
-  hanse_acceptance_test(encryption --quick 1 ${light_load})
-  hanse_acceptance_test(lifecycle --groups 3 ${light_load})
-  hanse_acceptance_test(tracers)
-  hanse_acceptance_test(wasm)
-  hanse_acceptance_test(calls --form pro)
-  hanse_acceptance_test(intruders)
-  hanse_acceptance_test(abuse)
-  hanse_acceptance_test(histories --runs 2)
-  hanse_acceptance_test(admission)
-  hanse_acceptance_test(pool)
-  hanse_acceptance_test(released --stored)
-  hanse_acceptance_test(fisco --sample)
-  hanse_acceptance_test(sm)
-  hanse_acceptance_test(rules)
-  hanse_acceptance_test(operations --kills 4)
-  hanse_acceptance_test(quorum-checks)
-  hanse_acceptance_test(long-absence)
-  hanse_acceptance_test(backup --syscalls rename --stride 11)
-  hanse_acceptance_test(governance)
-  hanse_acceptance_test(certificates --rounds 1)
-  hanse_acceptance_test(pki --stride 5)
-  hanse_acceptance_test(organisations --stages grow,join,remove --seconds 0 --gap-ms 60000 ${light_load})
-  hanse_acceptance_test(committee)
-  hanse_acceptance_test(wrong-pin --device $<TARGET_FILE:test-device>)
-  hanse_acceptance_test(hardware-keys --stages faults,organisation --quick --device $<TARGET_FILE:test-device>)
-  hanse_acceptance_test(topics)
-  hanse_acceptance_test(light)
-  hanse_acceptance_test(access-clients --stages commands,directories,services,javascript)
-  hanse_acceptance_test(origins)
-  hanse_acceptance_test(access-tokens --expiry-ms 10000 --close-ms 60000 ${light_load})
-  hanse_acceptance_test(access --forms air,max --stride 5 --expiry-ms 8000 --close-ms 60000 ${light_load})
-  hanse_acceptance_test(confined)
-  hanse_acceptance_test(client-commands)
-  hanse_acceptance_test(shell)
-  hanse_acceptance_test(manual)
-  hanse_acceptance_test(keys)
-  hanse_split_test(kit SKIP confidential,java,gradle,rust,supply-chain PARTS fabric)
-  hanse_acceptance_test(builtin-interfaces)
-  hanse_acceptance_test(exchange)
-  hanse_acceptance_test(couchdb --seeds 3 --queries 200)
-  hanse_split_test(fabric SKIP timeouts,upgrade
-                   PARTS facts,replay developer,queries,administrator,abuse faults,roles operator,renewal,stored
-                         proofs,console,sm,tokens standby,processes,builders collections,discovery,snapshots,retention,leaders updates,rollback,interrupted
-                   ARGS --kills 2 --rounds 1 --ready-ms 60000 --device $<TARGET_FILE:test-device> ${light_load})
-  hanse_acceptance_test(fabric-migration)
-  hanse_acceptance_test(fabric-ca --stages server,keys,channel,real-peer)
-  hanse_acceptance_test(services --stages sessions,nodes,mistakes,mixed --txs 6000 --wait-ms 60000 ${light_load})
-  hanse_split_test(max SKIP takeover PARTS kills,growing ARGS --rounds 12 --txs 1000 ${light_load})
-  hanse_acceptance_test(tikv ${light_load})
-  hanse_acceptance_test(tikv-cluster)
-  set_tests_properties(system/tikv-cluster PROPERTIES TIMEOUT 3600)   # It is skipped without real servers.
-  hanse_acceptance_test(standby)
-  hanse_acceptance_test(standby-catch-up)
-  hanse_acceptance_test(etcd)
-  hanse_acceptance_test(interrupted-sites --stages forms,standby --stride 11)
-  hanse_acceptance_test(rotation --rounds 8 --gap-ms 60000)
-  hanse_acceptance_test(membership --blocks 100 --gap-ms 60000 ${light_load})
-  hanse_acceptance_test(web3 --stages ethers,rpc --against hanse)
-  hanse_acceptance_test(verifiers --rounds 100)
-  hanse_split_test(console SKIP verify,sm,fees,wallet
-                   PARTS develop,codecs workbench,tokens overview,wasm,hostile,keys operate administer,receivers
-                   ARGS --first-block-ms 60000)
-  hanse_acceptance_test(sign-in)
-  add_test(NAME tools/reference COMMAND ${Python3_EXECUTABLE} ${CMAKE_SOURCE_DIR}/tools/reference --check $<TARGET_FILE:hanse>)
-  hanse_system_test(templates ${CMAKE_SOURCE_DIR}/tests/console/templates.mjs)
-  hanse_system_test(projects ${CMAKE_SOURCE_DIR}/tests/console/projects.mjs)
-  hanse_system_test(packaging ${Python3_EXECUTABLE} ${CMAKE_SOURCE_DIR}/packaging/packaging_test)
-  hanse_system_test(demo ${CMAKE_SOURCE_DIR}/tests/demo/run --txs 500)
-  set_tests_properties(system/demo PROPERTIES ENVIRONMENT HANSE=$<TARGET_FILE:hanse>)   # with a user's timeouts
-  set_tests_properties(system/encryption system/fisco system/manual system/released system/tikv PROPERTIES COST 500)
-endif()
+# End-to-end tests, with real processes and clients. They lease their ports (tests/e2e/harness/ports.mjs), so any of them
+# can run in parallel.
+function(hanse_system_test tier name)
+  hanse_test(${tier} system/${name} ${ARGN})
+  set_tests_properties(system/${name} PROPERTIES ENVIRONMENT "HANSE=$<TARGET_FILE:hanse>;HANSE_TIMEOUT_MIN_MS=60000" COST 100)
+endfunction()
+# Runs tests/e2e/SCRIPT.mjs. NAME is SCRIPT, or SCRIPT/PART if the script's stages are split among several entries.
+function(hanse_scenario tier name)
+  string(REGEX MATCH "[^/]+" script ${name})
+  hanse_system_test(${tier} ${name} ${root}/tests/e2e/${script}.mjs ${ARGN})
+endfunction()
+set(light_load --client-pause-ms 100)
+set(device --device $<TARGET_FILE:test-device>)
+set(kill_points --syscalls rename --stride 19)
 
-include(${CMAKE_CURRENT_LIST_DIR}/verifiers.cmake)
+# Each main capability once. These need no Java, Kafka, SQL server or browser.
+hanse_test(quick system/demo ${root}/tests/demo/run --txs 500)   # with a user's timeouts
+set_tests_properties(system/demo PROPERTIES ENVIRONMENT HANSE=$<TARGET_FILE:hanse>)
+hanse_scenario(quick crash --rounds 3 --start-up-ms 60000)
+hanse_scenario(quick failover --rounds 1 --gap-ms 60000)
+hanse_scenario(quick raft)
+hanse_scenario(quick groups)
+hanse_scenario(quick web3 --stages ethers,rpc --against hanse)
+hanse_scenario(quick wasm)
+hanse_scenario(quick proofs)
+hanse_scenario(quick topics)
+hanse_scenario(quick committee)
+hanse_scenario(quick client-commands)
+hanse_scenario(quick sm/suites --stages suites)
+hanse_scenario(quick confidential/wallet --stages wallet)
+hanse_scenario(quick backup/schedule --stages schedule)
+hanse_scenario(quick snapshot --accounts 5000 ${light_load})
+hanse_scenario(quick reconcile)
+hanse_scenario(quick ethereum-migration/recorded --stages recorded)
+hanse_scenario(quick calls --form pro)
+hanse_scenario(quick max/growing --stages growing --txs 1000 ${light_load})
+hanse_scenario(quick fabric/developer --stages developer,queries ${light_load})
+
+hanse_scenario(all handover)
+hanse_scenario(all recovery/pbft --stages pbft,raft,rpbft,groups ${kill_points})
+hanse_scenario(all recovery/kills --stages kills ${kill_points})
+hanse_scenario(all recovery/rest --skip pbft,raft,rpbft,groups,kills ${kill_points})
+hanse_scenario(all usage)
+hanse_scenario(all environments)
+hanse_scenario(all bench)
+hanse_scenario(all large-state)
+hanse_scenario(all privacy --sample)
+hanse_scenario(all confidential-model --operations 25)
+hanse_scenario(all confidential/sm --stages sm)
+hanse_scenario(all archive)
+hanse_scenario(all ethereum-migration/changes --stages changes,kills,operations --stride 9)
+hanse_scenario(all retention)
+hanse_scenario(all export/faults --stages faults)
+hanse_scenario(all export/rest --skip faults)
+hanse_scenario(all encryption --quick 1 ${light_load})
+hanse_scenario(all lifecycle --groups 3 ${light_load})
+hanse_scenario(all tracers)
+hanse_scenario(all intruders)
+hanse_scenario(all abuse)
+hanse_scenario(all histories --runs 2)
+hanse_scenario(all admission)
+hanse_scenario(all pool)
+hanse_scenario(all released --stored)
+hanse_scenario(all fisco --sample)
+hanse_scenario(all sm/rest --skip suites)
+hanse_scenario(all rules)
+hanse_scenario(all operations --kills 4)
+hanse_scenario(all quorum-checks)
+hanse_scenario(all long-absence)
+hanse_scenario(all backup/kills --stages kills --syscalls rename --stride 11)
+hanse_scenario(all governance)
+hanse_scenario(all certificates --rounds 1)
+hanse_scenario(all pki --stride 5)
+hanse_scenario(all organisations --stages grow,join,remove --seconds 0 --gap-ms 60000 ${light_load})
+hanse_scenario(all wrong-pin ${device})
+hanse_scenario(all hardware-keys --stages faults,organisation --quick ${device})
+hanse_scenario(all light)
+hanse_scenario(all access-clients --stages commands,directories,services,javascript)
+hanse_scenario(all origins)
+hanse_scenario(all access-tokens --expiry-ms 10000 --close-ms 60000 ${light_load})
+hanse_scenario(all access --forms air,max --stride 5 --expiry-ms 8000 --close-ms 60000 ${light_load})
+hanse_scenario(all confined)
+hanse_scenario(all shell)
+hanse_scenario(all manual)
+hanse_scenario(all keys)
+hanse_scenario(all kit/fabric --stages fabric)
+hanse_scenario(all kit/typescript --stages compile,library,typescript)
+hanse_scenario(all builtin-interfaces)
+hanse_scenario(all exchange)
+hanse_scenario(all couchdb --seeds 3 --queries 200)
+foreach(stages facts,replay administrator,abuse faults,roles operator,renewal,stored proofs,console,sm,tokens
+        standby,processes,builders collections,discovery,snapshots,retention,leaders updates,rollback,interrupted
+        tls,limits,forks,activation,differential)
+  string(REGEX MATCH "[^,]+" first ${stages})
+  hanse_scenario(all fabric/${first} --stages ${stages} --kills 2 --rounds 1 --ready-ms 60000 ${device} ${light_load})
+endforeach()
+hanse_scenario(all fabric-migration --stages recorded,handover-files)
+hanse_scenario(all fabric-ca --stages server,keys,channel)
+hanse_scenario(all services --stages sessions,nodes,mistakes,mixed --txs 6000 --wait-ms 60000 ${light_load})
+hanse_scenario(all max/kills --stages kills --rounds 12 --txs 1000 ${light_load})
+hanse_scenario(all max/disasters --stages disasters,mistakes,members --rounds 12 --txs 1000 ${light_load})
+hanse_scenario(all tikv ${light_load})
+hanse_scenario(all standby)
+hanse_scenario(all standby-catch-up)
+hanse_scenario(all etcd)
+hanse_scenario(all interrupted-sites --stages forms,standby --stride 11)
+hanse_scenario(all rotation --rounds 8 --gap-ms 60000)
+hanse_scenario(all membership --blocks 100 --gap-ms 60000 ${light_load})
+hanse_scenario(all verifiers --rounds 100)
+foreach(stages develop,codecs workbench,tokens overview,wasm,hostile,keys operate administer,receivers
+        access,forms,schemas,proofs,reconcile,privacy,otterscan,explain)
+  string(REGEX MATCH "[^,]+" first ${stages})
+  hanse_scenario(all console/${first} --stages ${stages} --first-block-ms 60000)
+endforeach()
+hanse_scenario(all sign-in)
+hanse_scenario(all deploy --stages first-receipt --short)
+hanse_system_test(all templates ${root}/tests/console/templates.mjs)
+hanse_system_test(all projects ${root}/tests/console/projects.mjs)
+hanse_system_test(all packaging ${Python3_EXECUTABLE} ${root}/packaging/packaging_test)
+
+# The longest tests start first, so that none of them runs alone at the end.
+set_tests_properties(storage/ledger sim/whole contracts/forge contracts/check system/released system/export/rest system/fisco
+                     system/manual system/tikv system/deploy system/kit/typescript system/kit/fabric PROPERTIES COST 500)

@@ -20,6 +20,6 @@ else()
 endif()
 
 # The ledger's tests once more, on a store on TiKV (src/storage/kv/tikv/test_store.hpp).
-add_test(NAME storage/ledger/tikv COMMAND storage_ledger_test
-         --gtest_filter=Ledger.*:ConsensusLog.*:Recovery.*:StateHistory.*:LogIndex.*:ProposedRows.*:CorruptRows.*)
+hanse_test(all storage/ledger/tikv storage_ledger_test
+           --gtest_filter=Ledger.*:ConsensusLog.*:Recovery.*:StateHistory.*:LogIndex.*:ProposedRows.*:CorruptRows.*)
 set_tests_properties(storage/ledger/tikv PROPERTIES ENVIRONMENT HANSE_STORE=tikv)

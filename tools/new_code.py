@@ -14,6 +14,7 @@ from collections.abc import Iterator
 from together import included_by
 
 BASE = "44a8218"
+RECENT_COMMITS = 100
 
 
 def git(root: pathlib.Path, *arguments: str) -> subprocess.CompletedProcess[str]:
@@ -21,14 +22,13 @@ def git(root: pathlib.Path, *arguments: str) -> subprocess.CompletedProcess[str]
     return subprocess.run(command, capture_output=True, text=True, errors="replace", check=False)
 
 
+def git_output(root: pathlib.Path, *arguments: str) -> str:
+    """Raises an error if Git fails, because an empty output would mean that there is nothing to check."""
+    return subprocess.check_output(["git", "-C", str(root), *arguments], text=True, errors="replace")
+
+
 def has_base(root: pathlib.Path) -> bool:
     return git(root, "cat-file", "-e", f"{BASE}^{{commit}}").returncode == 0
-
-
-def is_unchanged_since(root: pathlib.Path, commit: str, paths: list[str]) -> bool:
-    """Returns false also if the history lacks the commit."""
-    untracked = git(root, "ls-files", "-o", "--exclude-standard", "--", *paths).stdout
-    return not untracked and git(root, "diff", "--quiet", commit, "--", *paths).returncode == 0
 
 
 @functools.cache
@@ -36,10 +36,10 @@ def moved_tree(root: pathlib.Path, commit: str = BASE) -> str:
     """Returns a tree with the files of `commit`, also under each path that they were moved to since.
 
     One diff across many commits misses the move of a file that has also changed a lot."""
-    listed = git(root, "ls-tree", "-r", commit).stdout.splitlines()
+    listed = git_output(root, "ls-tree", "-r", commit).splitlines()
     entries = {path: entry for entry, path in (line.split("\t") for line in listed)}
-    log = git(root, "log", "--reverse", "--format=", "--name-status", "--diff-filter=R", "-M", "-l0", f"{commit}..")
-    for old, new in re.findall(r"^R\d+\t(.*)\t(.*)", log.stdout, re.MULTILINE):
+    log = git_output(root, "log", "--reverse", "--format=", "--name-status", "--diff-filter=R", "-M", "-l0", f"{commit}..")
+    for old, new in re.findall(r"^R\d+\t(.*)\t(.*)", log, re.MULTILINE):
         if old in entries:
             entries.setdefault(new, entries[old])
     with tempfile.TemporaryDirectory() as directory:
@@ -51,30 +51,41 @@ def moved_tree(root: pathlib.Path, commit: str = BASE) -> str:
 
 
 def new_files(root: pathlib.Path) -> list[str]:
-    added = git(root, "diff", "--name-only", "--diff-filter=A", "-M", "-l0", moved_tree(root)).stdout.splitlines()
-    untracked = git(root, "ls-files", "-o", "--exclude-standard").stdout.splitlines()
+    added = git_output(root, "diff", "--name-only", "--diff-filter=A", "-M", "-l0", moved_tree(root)).splitlines()
+    untracked = git_output(root, "ls-files", "-o", "--exclude-standard").splitlines()
     return sorted(name for name in {*added, *untracked} if (root / name).is_file())
 
 
-def affected_sources(root: pathlib.Path, commit: str, sources: list[str], settings: list[str]) -> list[str]:
-    """Returns the C++ sources that differ from `commit`, or that include a header that does. Returns all of them if one
-    of the files in `settings` differs in more than the release number and the sanitizers' presets, or if the history
-    lacks the commit."""
-    difference = git(root, "diff", "--name-only", "--no-renames", commit, "--")
-    changed = {*difference.stdout.splitlines(), *git(root, "ls-files", "-o", "--exclude-standard").stdout.splitlines()}
-    version_line = r"^project\(hanse VERSION [0-9.]+ LANGUAGES CXX C\)$"
-    sanitizer_preset = r'^ *\{"name": "(dev|tsan|fuzz)", "inherits"'
-    new_settings = git(root, "diff", "-I", version_line, "-I", sanitizer_preset, commit, "--", *settings)
-    if difference.returncode != 0 or new_settings.stdout:
-        return sources
-    paths = {root / name for name in changed}
-    return [name for name in sources if name in changed or included_by(root / name, root) & paths]
+def changed_files(root: pathlib.Path) -> set[str]:
+    """Returns the files that differ from the last release, or that one of the latest commits has changed.
+
+    The second set matters when a release has just been recorded: the record must not exempt what lands with it."""
+    releases = {path.parent.name for path in root.glob("tests/released/*/*.tar.xz")}
+    distances = {name: int(git_output(root, "rev-list", "--count", f"{name}..HEAD")) for name in releases
+                 if git(root, "merge-base", "--is-ancestor", name, "HEAD").returncode == 0}
+    if not distances:
+        raise SystemExit("cannot tell which files have changed: the history has no release of tests/released")
+    listings = [git_output(root, "diff", "--name-only", "--no-renames", min(distances, key=distances.__getitem__), "--"),
+                git_output(root, "log", "--format=", "--name-only", "--no-renames", "-m", f"-{RECENT_COMMITS}"),
+                git_output(root, "ls-files", "-o", "--exclude-standard")]
+    return {name for listing in listings for name in listing.splitlines()}
+
+
+def sources_covering(root: pathlib.Path, changed: set[str], sources: list[str]) -> list[str]:
+    """Returns the changed sources and, for each changed header, at least one source that includes it."""
+    chosen = [name for name in sources if name in changed]
+    for header in sorted(name for name in changed if name.endswith(".hpp")):
+        nearest_first = sorted(sources, key=lambda name: -len(os.path.commonprefix([name, header])))
+        includer = next((name for name in chosen + nearest_first if root / header in included_by(root / name, root)), None)
+        if includer and includer not in chosen:
+            chosen.append(includer)
+    return chosen
 
 
 def new_lines(root: pathlib.Path) -> Iterator[tuple[str, int, str]]:
     """(file, line number, text) of each line that BASE did not have."""
     name, number = "", 0
-    for line in git(root, "diff", "-U0", "-M", "-l0", moved_tree(root)).stdout.splitlines():
+    for line in git_output(root, "diff", "-U0", "-M", "-l0", moved_tree(root)).splitlines():
         if line.startswith("+++ "):
             name = line[6:]
         elif place := re.match(r"@@ -\S+ \+(\d+)", line):

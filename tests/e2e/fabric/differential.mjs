@@ -7,7 +7,6 @@ import assert from 'node:assert/strict';
 import { mkdirSync, readFileSync, readdirSync, statSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { accept, option } from '../harness/chain.mjs';
-import { skip } from '../harness/runner.mjs';
 import { fabricTests, freeFabricPort, load } from './channel.mjs';
 import { createFollowedChannel, editGenesis, follow, homeOf, joinPeer, resultAt } from './following.mjs';
 
@@ -124,7 +123,7 @@ const replay = () => accept('fabric, differential, recorded', { nodes: 1 }, asyn
 
 export async function run() {
   const binaries = option('fabric-bin', ''), first = option('seed', 1);
-  if (!binaries) skip('fabric, differential, beside a Fabric peer', "pass --fabric-bin DIR, a directory with Fabric's `peer` binary");
-  else for (let seed = first; seed < first + option('seeds', 2); seed++) await runBesideFabric(binaries, seed);
+  // Without Fabric's binaries, only the recorded blocks are compared.
+  if (binaries) for (let seed = first; seed < first + option('seeds', 2); seed++) await runBesideFabric(binaries, seed);
   await replay();
 }

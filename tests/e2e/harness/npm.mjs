@@ -9,7 +9,7 @@ import { join } from 'node:path';
  * @param {string} directory
  * @param {string} command The arguments of `./dev setup` that install them.
  */
-export function requirePackages(directory, command = 'test') {
+export function requirePackages(directory, command = 'test --all') {
   if (existsSync(join(directory, 'node_modules'))) return;
   throw new Error(`the npm packages of ${directory} are not installed. Run: ./dev setup ${command}`);
 }

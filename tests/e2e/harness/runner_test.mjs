@@ -27,7 +27,7 @@ const cases = [
   ['hangs', "await scenario('stuck', () => new Promise(() => {})); process.exit();", 1, /FAILED: stuck: .*\n$/],
   ['skips', `await skipScript('no tool'); ${fail}`, 77, /SKIPPED: all scenarios: no tool/],
   ['skips_late', `${fail} await skipScript('no tool');`, 1, /FAILED: bad: wrong\n$/],
-  ['skips_part', "await scenario('good', () => skip('part', 'no root'));", 0, /^SKIPPED: part: no root/m],
+  ['skips_part', "await scenario('good', () => skip('part', 'no Landlock'));", 0, /^SKIPPED: part: no Landlock/m],
 ];
 for (const [name, source, status, output] of cases) {
   const imports = `import { scenario, skip, skipScript } from '${new URL('runner.mjs', import.meta.url)}';`;
@@ -40,8 +40,8 @@ for (const [name, source, status, output] of cases) {
   });
 }
 
-test('the summary counts every kind of skip, names failed cases, and counts a missing executable as a failure', () => {
-  writeFileSync(join(directory, 'gtest.txt'), 'a.cpp:1: Skipped\nno SIMD\n[  SKIPPED ] A.B (0 ms)\n[  SKIPPED ] A.B\n');
+test('the summary names failed cases, and fails on an undeclared skip, a missing executable and an empty selection', () => {
+  writeFileSync(join(directory, 'gtest.txt'), 'a.cpp:1: Skipped\nno Landlock\n[  SKIPPED ] A.B (0 ms)\n[  SKIPPED ] A.B\n');
   writeFileSync(join(directory, 'failed.txt'), '[  FAILED  ] A.C (12 ms)\n[  FAILED  ] 1 test, listed below:\n[  FAILED  ] A.C\n');
   writeFileSync(join(directory, 'CTestTestfile.cmake'), [
     ...['fails', 'skips', 'skips_part'].map(name => `add_test(${name} "${process.execPath}" ${name}.mjs)`),
@@ -49,17 +49,19 @@ test('the summary counts every kind of skip, names failed cases, and counts a mi
     'add_test(unit cat gtest.txt)',
     'add_test(failing_unit sh -c "cat failed.txt && false")',
     'add_test(missing ./missing)',
+    'add_test(empty echo "[==========] 0 tests from 0 test suites ran.")',
   ].join('\n'));
   run('ctest', '--output-junit', 'tests.xml');
   const summary = run(fileURLToPath(new URL('../../../tools/test_summary', import.meta.url)), 'tests.xml');
   assert.equal(summary.status, 1);
   assert.deepEqual(summary.stdout.trim().split('\n'), [
-    'skipped: skips: all scenarios: no tool',
-    'skipped: skips_part: part: no root',
-    'skipped: unit: A.B: no SIMD',
+    'skipped: skips_part: part: no Landlock',
+    'skipped: unit: A.B: no Landlock',
     'failed: fails',
     'failed: failing_unit: A.C',
     'failed: missing',
-    '2 passed, 3 failed, 3 skipped',
+    'failed: empty: it selects no test case',
+    'failed: skips: all scenarios: no tool (tests/skips.ini does not allow this skip)',
+    '2 passed, 5 failed, 2 skipped',
   ]);
 });
