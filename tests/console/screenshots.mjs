@@ -1,7 +1,7 @@
 #!/usr/bin/env node
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// Writes the manual's screenshots to docs/images. Run `./dev setup test` and `./dev build hanse` first, and install
+// Writes the manual's screenshots to docs/images. Run `./dev setup test --all` and `./dev build hanse` first, and install
 // the packages of `./dev setup screenshots`.
 import { execFileSync } from 'node:child_process';
 import { writeFileSync } from 'node:fs';

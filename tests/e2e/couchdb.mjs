@@ -13,7 +13,7 @@ import { acceptChannel, load } from './fabric/channel.mjs';
 import { withProbe } from './fabric/probed.mjs';
 import { skipScript } from './harness/runner.mjs';
 
-if (!isInstalled()) await skipScript('CouchDB is not installed; `./dev setup test` installs it if micromamba is present');
+if (!isInstalled()) await skipScript('CouchDB is not installed; `./dev setup test --all` installs it if micromamba is present');
 
 const { define, install } = await load('wire/lifecycle.mjs');
 const { payloadOf } = await load('wire/network.mjs');

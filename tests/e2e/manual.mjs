@@ -36,7 +36,7 @@ const kCoveredByCi = new Map([
   ['./dev setup', '.ci/run installs its packages with the same script'],
   ['./dev build hanse', './dev test builds that target'],
   ['./dev demo', 'the test system/demo'],
-  ['./dev test', '.ci/run runs it'],
+  ['./dev test', '.ci/run runs it with --all'],
   ['npm ci', 'tools/setup runs it in each example'],
   ['npm install --global solc', 'tools/setup installs it in examples/ethereum'],
   ['rustup target add wasm32-unknown-unknown', 'tools/setup installs the target'],

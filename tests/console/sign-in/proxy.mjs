@@ -41,7 +41,7 @@ http {
  */
 export async function startProxy(directory, tls, url, target) {
   const program = [join(root, 'build/tools'), ''].map(prefix => `${prefix}/usr/sbin/nginx`).find(existsSync);
-  if (program === undefined) throw new Error('nginx is not installed. Run: ./dev setup test');
+  if (program === undefined) throw new Error('nginx is not installed. Run: ./dev setup test --all');
   mkdirSync(directory);
   writeFileSync(join(directory, 'nginx.conf'), configuration(new URL(url), target, tls));
   const child = spawn(program, ['-p', directory, '-c', 'nginx.conf', '-e', 'stderr'], { stdio: ['ignore', 'ignore', 'inherit'] });

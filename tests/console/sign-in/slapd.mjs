@@ -65,7 +65,7 @@ overlay memberof
  */
 export async function startSlapd(directory, tls, referral) {
   const prefix = [join(root, 'build/tools'), ''].find(one => existsSync(`${one}/usr/sbin/slapd`));
-  if (prefix === undefined) throw new Error('slapd is not installed. Run: ./dev setup test');
+  if (prefix === undefined) throw new Error('slapd is not installed. Run: ./dev setup test --all');
   const program = `${prefix}/usr/sbin/slapd`, file = join(directory, 'slapd.conf');
   const env = { ...process.env, LD_LIBRARY_PATH: ['x86_64', 'aarch64'].map(machine => `${prefix}/usr/lib/${machine}-linux-gnu`).join(':') };
   mkdirSync(directory);

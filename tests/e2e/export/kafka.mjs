@@ -49,7 +49,7 @@ transaction.abort.timed.out.transaction.cleanup.interval.ms=500
 `;
 
 export async function start(directory) {
-  assert(existsSync(libraries), 'Kafka is not installed; run ./dev setup test');
+  assert(existsSync(libraries), 'Kafka is not installed; run ./dev setup test --all');
   const { certificate, key } = await createCredentials(directory);
   writeFileSync(join(directory, 'keystore.pem'), readFileSync(key, 'utf8') + readFileSync(certificate, 'utf8'));
   const port = await freePorts(19100, 4);

@@ -127,6 +127,6 @@ async function withCouchDbPeers(network) {
 export async function run() {
   for (const { name, ...options } of selectNetworks('couchdb', ['raft'])) {
     if (isInstalled()) await scenario(name, async () => withNetwork(await FabricNetwork.create(options), withCouchDbPeers));
-    else skip(name, 'CouchDB is not installed; `./dev setup test` installs it if micromamba is present');
+    else skip(name, 'CouchDB is not installed; `./dev setup test --all` installs it if micromamba is present');
   }
 }

@@ -11,7 +11,7 @@ import { scenario } from '../harness/runner.mjs';
 import { expectFailure, json, options, read, savedOnWindows, write } from './shell.mjs';
 
 const python = join(root, 'build/tools/slip39/bin/python');
-assert(existsSync(python), 'shamir-mnemonic is not installed. Run: ./dev setup test');
+assert(existsSync(python), 'shamir-mnemonic is not installed. Run: ./dev setup test --all');
 
 // Answers each prompt of a command on a pseudo-terminal, and prints everything that the terminal shows.
 const kTypist = `
