@@ -87,7 +87,8 @@ set_tests_properties(system/statetests PROPERTIES ENVIRONMENT HANSE_STATETEST=$<
 # can run in parallel.
 function(hanse_system_test tier name)
   hanse_test(${tier} system/${name} ${ARGN})
-  set_tests_properties(system/${name} PROPERTIES ENVIRONMENT "HANSE=$<TARGET_FILE:hanse>;HANSE_TIMEOUT_MIN_MS=60000" COST 100)
+  set_tests_properties(system/${name} PROPERTIES ENVIRONMENT "HANSE=$<TARGET_FILE:hanse>;HANSE_TIMEOUT_MIN_MS=60000"
+                       REQUIRED_FILES ${CMAKE_BINARY_DIR}/tikv-double COST 100)
 endfunction()
 # Runs tests/e2e/SCRIPT.mjs. NAME is SCRIPT, or SCRIPT/PART if the script's stages are split among several entries.
 function(hanse_scenario tier name)
@@ -136,7 +137,8 @@ hanse_scenario(all archive)
 hanse_scenario(all ethereum-migration/changes --stages changes,kills,operations --stride 9)
 hanse_scenario(all retention)
 hanse_scenario(all export/faults --stages faults)
-hanse_scenario(all export/rest --skip faults)
+hanse_scenario(all export/rest --skip faults --sql-test $<TARGET_FILE:apps_export_sql_test>
+               --streams-test $<TARGET_FILE:apps_export_streams_test>)
 hanse_scenario(all encryption --quick 1 ${light_load})
 hanse_scenario(all lifecycle --groups 3 ${light_load})
 hanse_scenario(all tracers)
@@ -184,7 +186,8 @@ hanse_scenario(all fabric-ca --stages server,keys,channel)
 hanse_scenario(all services --stages sessions,nodes,mistakes,mixed --txs 6000 --wait-ms 60000 ${light_load})
 hanse_scenario(all max/kills --stages kills --rounds 12 --txs 1000 ${light_load})
 hanse_scenario(all max/disasters --stages disasters,mistakes,members --rounds 12 --txs 1000 ${light_load})
-hanse_scenario(all tikv ${light_load})
+hanse_scenario(all tikv/faults --stages faults,move,alone,members ${light_load})
+hanse_scenario(all tikv/rest --skip faults,move,alone,members ${light_load})
 hanse_scenario(all standby)
 hanse_scenario(all standby-catch-up)
 hanse_scenario(all etcd)
@@ -205,4 +208,5 @@ hanse_system_test(all packaging ${Python3_EXECUTABLE} ${root}/packaging/packagin
 
 # The longest tests start first, so that none of them runs alone at the end.
 set_tests_properties(storage/ledger sim/whole contracts/forge contracts/check system/released system/export/rest system/fisco
-                     system/manual system/tikv system/deploy system/kit/typescript system/kit/fabric PROPERTIES COST 500)
+                     system/manual system/tikv/faults system/tikv/rest system/deploy system/kit/typescript system/kit/fabric
+                     system/fabric/standby system/console/access system/standby PROPERTIES COST 500)
