@@ -5,7 +5,6 @@ import assert from 'node:assert/strict';
 import { execFileSync } from 'node:child_process';
 import { mkdtempSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { see, withBrowser } from '../../console/browser.mjs';
 import { HanseProcess } from '../export/context.mjs';
 import { ethers, rpc, until } from '../harness/chain.mjs';
 import { expectOutput } from '../harness/commands.mjs';
@@ -135,6 +134,7 @@ async function checkConsole({ dir, lastOldBlock, logs }, { files, broken }) {
     JSON.stringify((await call('transactions', { address })).coin_gaps) === `[[0,${lastOldBlock + 1}]]`);
   assert.equal((await call('transactions', { address })).genesis_balance, undefined, 'the opening balance is unknown');
 
+  const { see, withBrowser } = await import('../../console/browser.mjs'); // The other stages need no browser.
   await withBrowser(async newTab => {
     const page = await newTab();
     await page.goto(`${url}/#/group0/block/${Number(blockNumber)}`);
