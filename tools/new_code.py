@@ -38,7 +38,8 @@ def moved_tree(root: pathlib.Path, commit: str = BASE) -> str:
     One diff across many commits misses the move of a file that has also changed a lot."""
     listed = git_output(root, "ls-tree", "-r", commit).splitlines()
     entries = {path: entry for entry, path in (line.split("\t") for line in listed)}
-    log = git_output(root, "log", "--reverse", "--format=", "--name-status", "--diff-filter=R", "-M", "-l0", f"{commit}..")
+    log = git_output(root, "log", "--reverse", "--format=", "--name-status", "--diff-filter=R", "-M", "-l0",
+                     f"{commit}..")
     for old, new in re.findall(r"^R\d+\t(.*)\t(.*)", log, re.MULTILINE):
         if old in entries:
             entries.setdefault(new, entries[old])
@@ -65,7 +66,8 @@ def changed_files(root: pathlib.Path) -> set[str]:
                  if git(root, "merge-base", "--is-ancestor", name, "HEAD").returncode == 0}
     if not distances:
         raise SystemExit("cannot tell which files have changed: the history has no release of tests/released")
-    listings = [git_output(root, "diff", "--name-only", "--no-renames", min(distances, key=distances.__getitem__), "--"),
+    newest = min(distances, key=lambda name: distances[name])
+    listings = [git_output(root, "diff", "--name-only", "--no-renames", newest, "--"),
                 git_output(root, "log", "--format=", "--name-only", "--no-renames", "-m", f"-{RECENT_COMMITS}"),
                 git_output(root, "ls-files", "-o", "--exclude-standard")]
     return {name for listing in listings for name in listing.splitlines()}
@@ -76,8 +78,8 @@ def sources_covering(root: pathlib.Path, changed: set[str], sources: list[str]) 
     chosen = [name for name in sources if name in changed]
     for header in sorted(name for name in changed if name.endswith(".hpp")):
         nearest_first = sorted(sources, key=lambda name: -len(os.path.commonprefix([name, header])))
-        includer = next((name for name in chosen + nearest_first if root / header in included_by(root / name, root)), None)
-        if includer and includer not in chosen:
+        includers = (name for name in chosen + nearest_first if root / header in included_by(root / name, root))
+        if (includer := next(includers, None)) and includer not in chosen:
             chosen.append(includer)
     return chosen
 
