@@ -14,6 +14,10 @@ const load = createRequire(join(folder, 'package.json'));
 const axe = readFileSync(load.resolve('axe-core/axe.min.js'), 'utf8');
 const shots = option('shots', ''), faults = [];
 
+// Without a GPU, each frame of an animation or of a blinking caret is painted by the CPU.
+const kStopAnimations = `document.adoptedStyleSheets = [new CSSStyleSheet()];
+  document.adoptedStyleSheets[0].replaceSync('* { transition: none !important; animation: none !important; caret-animation: manual }')`;
+
 // `body` gets a function that opens a tab; `origins`: those that the page may call beside its own.
 export async function withBrowser(body, origins = []) {
   const args = ['--no-sandbox', '--disable-dev-shm-usage', '--disable-gpu', '--host-resolver-rules=MAP * ~NOTFOUND, EXCLUDE 127.0.0.1',
@@ -31,6 +35,7 @@ export async function withBrowser(body, origins = []) {
       const { origin } = new URL(request.url());
       if (!request.isNavigationRequest() && ![new URL(page.url()).origin, ...origins].includes(origin)) faults.push(`a request to ${request.url()}`);
     });
+    await page.addInitScript(kStopAnimations);
     pages.push(page);
     return page;
   }
