@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: Apache-2.0
 # Copyright the Hanse authors
-"""Prints the rows of an exported table as JSON. Usage: read_files.py parquet|csv DIRECTORY TABLE"""
+"""For each input line ["parquet" or "csv", DIRECTORY, TABLE], prints the exported rows as one line of JSON."""
 
 import datetime
 import json
@@ -60,8 +60,6 @@ def read_table(file_format: str, directory: Path, table: str) -> list[dict[str, 
     pattern = f"{table}/*.{file_format}"
     if not any(directory.glob(pattern)):
         return []
-    database = duckdb.connect(config={"threads": 1, "autoinstall_known_extensions": False})
-    database.execute("SET TimeZone = 'UTC'; SET enable_progress_bar = false")
     result = database.execute(QUERIES[file_format], [str(directory / pattern)])
     names = [column[0] for column in result.description[: len(types)]]
     rows = [[as_text(value) for value in row] for row in result.fetchall()]
@@ -75,4 +73,7 @@ def read_table(file_format: str, directory: Path, table: str) -> list[dict[str, 
     return [dict(zip(names, row, strict=False)) for row in rows]
 
 
-print(json.dumps(read_table(sys.argv[1], Path(sys.argv[2]).resolve(), sys.argv[3])))
+database = duckdb.connect(config={"threads": 1, "autoinstall_known_extensions": False})
+database.execute("SET TimeZone = 'UTC'; SET enable_progress_bar = false; SET enable_external_file_cache = false")
+for request in map(json.loads, sys.stdin):
+    print(json.dumps(read_table(request[0], Path(request[1]).resolve(), request[2])), flush=True)
