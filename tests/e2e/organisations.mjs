@@ -17,39 +17,29 @@ const problem = await enterNamespaces({ networkOnly: true });
 if (problem) skip('separate networks', `${problem}; each organisation uses an address of this machine instead`);
 const { all, nothingIsShared, Organisation } = await import('./harness/organisation.mjs');
 const { connectTls, served } = await import('./harness/tls-client.mjs');
-const { accounts, assert, clientPauseMs, now, option, post, rpc, sleep, transfer, until } = await import('./harness/chain.mjs');
+const { accounts, assert, clientPauseMs, now, option, post, sleep, until } = await import('./harness/chain.mjs');
+const { Client } = await import('./harness/load.mjs');
 
-// A client of an organisation, which sends a transfer and asks for its receipt until it has one, then sends the next. When its node
-// refuses that it goes on at the next one's.
-class Customer {
-  constructor(banks, account) {
-    Object.assign(this, { banks, account, told: [], refusals: [], longest: 0 });
-    this.running = this.run();
-    this.running.catch(() => {});  // looked at where stages end
+/** @type {string[]} */
+const refusals = [];
+
+// A client that repeats each transfer until it has a receipt. If its node rejects one, it moves to the second organisation.
+class Customer extends Client {
+  constructor([own, second], account) {
+    super(own.web3, account, { retry: 'nothing', resendMs: 0, pollMs: 10 + clientPauseMs, nonce: 0, value: 0n });
+    this.second = second;
   }
-  async run() {
-    for (let nonce = 0; !this.over; nonce++) {
-      const signed = await transfer(this.account, nonce, accounts[9].address, 0n), began = now();
-      for (let receipt; !receipt; await sleep(10 + clientPauseMs)) {
-        assert(now() - began < 60_000, `${this.banks[0].name} neither runs nor refuses a transfer`);
-        receipt = await this.ask(signed);
-        if (receipt) this.told.push({ hash: receipt.transactionHash, block: receipt.blockHash });
-      }
-      this.longest = Math.max(this.longest, now() - began);
-    }
+
+  async step() {
+    const began = now();
+    await super.step().catch(error => {
+      if (!this.second) throw error;
+      refusals.push(error.message);
+      Object.assign(this, { urls: [this.second.web3], second: undefined, nonce: this.nonce - 1 });
+      return super.step();
+    });
+    this.longestReceiptMs = Math.max(this.longestReceiptMs, now() - began);
   }
-  async ask(signed) {
-    const [{ name, web3 }] = this.banks;
-    try {
-      return await rpc(web3, 'eth_getTransactionReceipt', await rpc(web3, 'eth_sendRawTransaction', signed));
-    } catch (error) {
-      if (error.name === 'TimeoutError') return;  // a busy machine: it is asked again
-      this.refusals.push(`${name}: ${error.message}`);
-      this.banks.shift();
-      assert(this.banks.length, `nobody is left to ask: ${this.refusals.join('; ')}`);
-    }
-  }
-  end() { this.over = true; return this.running; }
 }
 
 // The others agree to what one has proposed.
@@ -175,9 +165,9 @@ async function everythingIsThere(told, members) {
   for (const one of members)
     for (let at = 0; at < told.length; at += 500) {
       const part = told.slice(at, at + 500);
-      const asked = part.map(({ hash }, id) => ({ jsonrpc: '2.0', id, method: 'eth_getTransactionReceipt', params: [hash] }));
+      const asked = part.map(({ transactionHash }, id) => ({ jsonrpc: '2.0', id, method: 'eth_getTransactionReceipt', params: [transactionHash] }));
       const answers = JSON.parse((await post(one.web3, JSON.stringify(asked), 60_000)).text);
-      for (const { id, result } of answers) assert(result?.blockHash === part[id].block, `${one.name} has ${part[id].hash} in ${result?.blockHash}`);
+      for (const { id, result } of answers) assert(result?.blockHash === part[id].blockHash, `${one.name} has ${part[id].transactionHash} in ${result?.blockHash}`);
     }
   return `${told.length} transfers of which clients had a receipt are with all members, in the same blocks`;
 }
@@ -202,23 +192,23 @@ await scenario('organisations', async () => {
       remove: () => isRemoved(d, members = members.filter(one => one !== d)),
     };
     for (const name of chosen) {
-      for (const client of clients) client.longest = 0;
+      for (const client of clients) client.longestReceiptMs = 0;
       console.log(await stages[name]());
       nothingIsShared();
       await Promise.race([sleep(1000 * option('seconds', 60)), ...clients.map(client => client.running)]);
-      const gap = Math.round(Math.max(...clients.map(client => client.longest)));
+      const gap = Math.round(Math.max(...clients.map(client => client.longestReceiptMs)));
       console.log(`  a client waited ${gap} ms at most`);
       assert(gap < option('gap-ms', 5000), `a client waited ${gap} ms`);
     }
-    await Promise.all(clients.map(client => client.end()));
+    await Promise.all(clients.map(client => client.stop()));
 
-    const refusals = clients.flatMap(client => client.refusals);
     for (const text of new Set(refusals)) console.log(`refused ${refusals.filter(each => each === text).length} times: ${text}`);
     assert(refusals.length === (members.includes(d) ? 0 : 2), `${refusals.length} were refused`);
-    assert(refusals.every(text => /^bank-d: .*this node is not a member of the group/.test(text)), 'others than those of bank-d, or without the reason');
+    assert(refusals.every(text => text.includes(` at ${d.web3}: `) && text.includes('this node is not a member of the group')),
+      'others than those of bank-d, or without the reason');
     await areLevel(members);
     await nothingIsLeftToMend(members);
-    console.log(await everythingIsThere(clients.flatMap(client => client.told), members));
+    console.log(await everythingIsThere(clients.flatMap(client => client.receipts), members));
   } catch (error) {
     for (const one of all) try { console.log(`--- ${one.name}\n${one.log().trimEnd().split('\n').slice(-20).join('\n')}`); } catch { /* it never ran */ }
     throw error;
