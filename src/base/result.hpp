@@ -134,6 +134,7 @@ class [[nodiscard]] Result {
   }
 
   void destroy() {
+    // NOLINTNEXTLINE(clang-analyzer-core.uninitialized.Branch): the analyser misreads a TRY inside a TRY.
     if (has_value_) value_.~Value();
     else result_detail::destroy(error_);
   }
