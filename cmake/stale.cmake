@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: Apache-2.0
 # Copyright the Hanse authors
-# Makes each build redo what an update of the system has made stale. Ninja brings the inputs of CMake up to date before
-# it looks at anything else, so cmake/stale runs as the producer of one of them.
+# Rebuilds the outputs that a system update has made stale. Ninja updates CMake's inputs before any other target, so the
+# check (cmake/stale) runs as the command that generates one of those inputs.
 add_link_options(LINKER:--dependency-file=$<TARGET_PROPERTY:NAME>.link.d)
 
 set(stale_stamp ${CMAKE_BINARY_DIR}/system.stamp)

@@ -77,7 +77,7 @@ def plan(module: Module, modules: dict[str, Module], output: pathlib.Path, proce
         if source.endswith(".cpp") and (processor == "x86_64" or not SIMD.search(source)):
             sources[role_of(source, module, is_simulated)].append(source)
     sources.pop("MAINS", None)
-    sources["TESTS"] += sources["FUZZERS"] if sources["TESTS"] else []    # The tests replay the corpora.
+    sources["TESTS"] += sources["FUZZERS"]    # The tests replay the corpora.
     if unity:
         for role in ("HOT", "PLANTED", "COLD", "TESTS"):
             sources[role] = write_units(sources[role], module, output)

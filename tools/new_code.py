@@ -1,7 +1,6 @@
 # SPDX-License-Identifier: Apache-2.0
 # Copyright the Hanse authors
-"""What is new in a checkout: the linters and the rules for comments look at that alone. Files that stood at
-BASE improve when a change needs them."""
+"""Lists the files and lines that the linters check: those that the first release, BASE, did not have."""
 import functools
 import os
 import pathlib

@@ -141,5 +141,5 @@ async function kills(chain) {
 
 const stages = { schedule, kills };
 const chosen = selectStages(Object.keys(stages));
-await requireStrace();
+if (chosen.includes('kills')) await requireStrace();
 for (const name of chosen) await accept(`backup, ${name}`, { nodes: 1, args: ['--console', 'admin'] }, stages[name]);

@@ -27,7 +27,7 @@ const cases = [
   ['hangs', "await scenario('stuck', () => new Promise(() => {})); process.exit();", 1, /FAILED: stuck: .*\n$/],
   ['skips', `await skipScript('no tool'); ${fail}`, 77, /SKIPPED: all scenarios: no tool/],
   ['skips_late', `${fail} await skipScript('no tool');`, 1, /FAILED: bad: wrong\n$/],
-  ['skips_part', "await scenario('good', () => skip('part', 'no Landlock'));", 0, /^SKIPPED: part: no Landlock/m],
+  ['skips_part', "await scenario('good', () => skip('part', 'a sanitizer runs'));", 0, /^SKIPPED: part: a sanitizer runs/m],
 ];
 for (const [name, source, status, output] of cases) {
   const imports = `import { scenario, skip, skipScript } from '${new URL('runner.mjs', import.meta.url)}';`;
@@ -41,7 +41,7 @@ for (const [name, source, status, output] of cases) {
 }
 
 test('the summary names failed cases, and fails on an undeclared skip, a missing executable and an empty selection', () => {
-  writeFileSync(join(directory, 'gtest.txt'), 'a.cpp:1: Skipped\nno Landlock\n[  SKIPPED ] A.B (0 ms)\n[  SKIPPED ] A.B\n');
+  writeFileSync(join(directory, 'gtest.txt'), 'a.cpp:1: Skipped\na sanitizer runs\n[  SKIPPED ] A.B (0 ms)\n[  SKIPPED ] A.B\n');
   writeFileSync(join(directory, 'failed.txt'), '[  FAILED  ] A.C (12 ms)\n[  FAILED  ] 1 test, listed below:\n[  FAILED  ] A.C\n');
   writeFileSync(join(directory, 'CTestTestfile.cmake'), [
     ...['fails', 'skips', 'skips_part'].map(name => `add_test(${name} "${process.execPath}" ${name}.mjs)`),
@@ -55,8 +55,8 @@ test('the summary names failed cases, and fails on an undeclared skip, a missing
   const summary = run(fileURLToPath(new URL('../../../tools/test_summary', import.meta.url)), 'tests.xml');
   assert.equal(summary.status, 1);
   assert.deepEqual(summary.stdout.trim().split('\n'), [
-    'skipped: skips_part: part: no Landlock',
-    'skipped: unit: A.B: no Landlock',
+    'skipped: skips_part: part: a sanitizer runs',
+    'skipped: unit: A.B: a sanitizer runs',
     'failed: fails',
     'failed: failing_unit: A.C',
     'failed: missing',
