@@ -260,7 +260,9 @@ size_t bridge_wasm_cache_bytes(void);
 int32_t bridge_secp256k1_blind(const uint8_t* seed); /* 32 random bytes; once, before a secret is used */
 int32_t bridge_secp256k1_public_key(const uint8_t* secret, uint8_t* key);
 int32_t bridge_secp256k1_is_key(const uint8_t* key);
-int32_t bridge_secp256k1_sign(const uint8_t* secret, const uint8_t* digest, uint8_t* signature, int32_t* recovery_id);
+// `entropy` is null, or 32 bytes that are mixed into the signature's nonce.
+int32_t bridge_secp256k1_sign(const uint8_t* secret, const uint8_t* digest, const uint8_t* entropy, uint8_t* signature,
+                              int32_t* recovery_id);
 int32_t bridge_secp256k1_recover(const uint8_t* digest, const uint8_t* signature, int32_t recovery_id, uint8_t* key);
 
 /* SM2 keys and signatures, from any thread; sizes and answers as above. The digest is SM3 of the signer's name, key and message. */

@@ -4,7 +4,7 @@
 //! 1, or 0 where the input is not what it should be. Keys are x and y without a prefix, signatures r and s.
 use secp256k1_sys::recovery::*;
 use secp256k1_sys::*;
-use std::ptr::{null, NonNull};
+use std::ptr::NonNull;
 use std::sync::OnceLock;
 
 /// Blinding protects the key in use against side channels; it does not change what is signed.
@@ -61,10 +61,10 @@ pub unsafe extern "C" fn bridge_secp256k1_is_key(key: *const u8) -> i32 {
 
 #[no_mangle]
 pub unsafe extern "C" fn bridge_secp256k1_sign(
-    secret: *const u8, digest: *const u8, signature: *mut u8, recovery_id: &mut i32,
+    secret: *const u8, digest: *const u8, entropy: *const u8, signature: *mut u8, recovery_id: &mut i32,
 ) -> i32 {
     let mut made = RecoverableSignature::new();
-    if secp256k1_ecdsa_sign_recoverable(signing(), &mut made, digest, secret, None, null()) != 1 {
+    if secp256k1_ecdsa_sign_recoverable(signing(), &mut made, digest, secret, None, entropy.cast()) != 1 {
         return 0;
     }
     secp256k1_ecdsa_recoverable_signature_serialize_compact(public(), signature, recovery_id, &made)

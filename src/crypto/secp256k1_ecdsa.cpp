@@ -35,11 +35,12 @@ std::optional<PublicKey> public_key_of(const SecretKey& secret) {
 
 bool is_public_key(const PublicKey& key) { return bridge_secp256k1_is_key(key.bytes.data()) == 1; }
 
-Bytes sign(const SecretKey& secret, const Hash& digest) {
+Bytes sign(const SecretKey& secret, const Hash& digest, const Hash* entropy) {
   blind();
   Bytes wire(65);
   std::int32_t recovery_id = 0;
-  CHECK(bridge_secp256k1_sign(secret.bytes.data(), digest.bytes.data(), wire.data(), &recovery_id) == 1);
+  const std::uint8_t* const extra = entropy != nullptr ? entropy->bytes.data() : nullptr;
+  CHECK(bridge_secp256k1_sign(secret.bytes.data(), digest.bytes.data(), extra, wire.data(), &recovery_id) == 1);
   // 2 and 3 stand for an x-coordinate between n and p: once in 2^127 signatures, and no wire of ours has them.
   CHECK(recovery_id <= 1);
   wire[64] = static_cast<std::uint8_t>(recovery_id);

@@ -15,7 +15,8 @@ std::optional<PublicKey> public_key_of(const SecretKey& secret);   // none: 0 or
 bool is_public_key(const PublicKey& key);                          // a point of the curve
 
 // r ‖ s ‖ v, 65 bytes, low s, deterministic (RFC 6979).
-Bytes sign(const SecretKey& secret, const Hash& digest);
+// Different `entropy` gives a different signature of the same digest (RFC 6979, section 3.6).
+Bytes sign(const SecretKey& secret, const Hash& digest, const Hash* entropy = nullptr);
 
 // What recover() asks of the bytes alone: their length, v and with `low_s_only` s.
 Result<void> check_form(BytesView signature, bool low_s_only);
