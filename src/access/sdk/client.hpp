@@ -32,6 +32,10 @@ class JsonRpcClient {
   // Errors: unreachable, timeout, bad_encoding (not JSON-RPC), refused, execution_reverted, and those of
   // Endpoint::open() and describe_rejection().
   Result<std::string> call(std::string_view method, std::string_view params);
+  // Sends any request or batch, and returns the response's body. Errors: as call(), except those in the body.
+  Result<std::string> post(std::string_view body);
+  // Returns the result in one response, as call() does. Use it only after post() has succeeded.
+  Result<std::string> result_in(std::string_view response) const;
 
   const net::ServerUrl& url() const;
 

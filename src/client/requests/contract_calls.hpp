@@ -32,6 +32,7 @@ struct ContractRequest {
   std::uint64_t gas_limit_max = UINT64_MAX;  // send; see Order
   std::vector<KnownContract> known;          // Their ABIs decode errors and events.
   AddressFinder find_address;                // If set, address arguments and a call's `from` may be names.
+  Tracking tracking = {};                    // deploy, send. The default directory is the user's.
 };
 
 struct CallOutput {

@@ -20,6 +20,15 @@ struct Endpoint {
   net::ClientCredentials credentials = {};
 };
 
+// How the outbox (client/outbox) keeps a transaction.
+struct Tracking {
+  std::string directory;  // of the user's outboxes. If it is empty, the outbox is kept in memory.
+  std::string id;         // If it is empty, an ID is generated.
+  // Identifies the content instead of the call's hash, for a call that differs whenever it is prepared.
+  std::optional<Hash> digest = {};
+  Bytes note = {};  // As outbox::Payment::note.
+};
+
 struct Order {
   std::optional<Address> to;  // none: creates a contract
   U256 value;
@@ -29,6 +38,7 @@ struct Order {
   bool needs_output = false;                 // of a transaction; on the web3 port that takes two more requests
   std::string path = {};                     // the canonical BFS path of a new WebAssembly contract; native port only
   std::uint64_t gas_limit_max = UINT64_MAX;  // native port only, which has no gas estimates
+  Tracking tracking = {};
 };
 
 struct Outcome {
@@ -39,6 +49,7 @@ struct Outcome {
   std::string contract_address;   // of a deployment
   std::string receipt;        // JSON as the node answered it
   Bytes output;               // on the web3 port only with Order::needs_output
+  bool is_repeat = false;     // An earlier request with the same ID sent the transaction.
 };
 
 class GroupClient {
