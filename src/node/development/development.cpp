@@ -87,19 +87,19 @@ void Development::handle(port::WaitTransactions request, port::ReplyTo<port::Wai
 }
 
 void Development::handle(port::GetAccount request, port::ReplyTo<port::GetAccount> reply) {
-  if (request.pending) {
+  if (request.pending || request.skips_pool) {
     handle<port::GetAccount>(request, std::move(reply));
     return;
   }
-  const Address address = request.address;
-  chain_->read([&](NodeService& service) {
-    service.handle(request, [this, address, reply = std::move(reply)](Result<port::GetAccount::Reply> account) mutable {
-      if (!account) return reply(std::move(account));
-      post([this, address, account = std::move(*account), reply = std::move(reply)]() mutable {
-        account.pending_nonce = chain_->pending_nonce(address, account.nonce);
-        reply(std::move(account));
-      });
+  // This thread makes the blocks, so none can come between reading the account and reading the pool.
+  request.skips_pool = true;
+  post([this, request = std::move(request), reply = std::move(reply)]() mutable {
+    Result<port::GetAccount::Reply> account;
+    chain_->read([&](NodeService& service) {
+      service.handle(request, [&](Result<port::GetAccount::Reply> read) { account = std::move(read); });
     });
+    if (account) account->pending_nonce = chain_->pending_nonce(request.address, account->nonce);
+    reply(std::move(account));
   });
 }
 

@@ -156,6 +156,7 @@ void GroupHost::Impl::stop() {
   incoming.reset();
   if (admission) admission->stop();  // the group thread still gives it work
   inbox.stop();
+  list_pool();
   if (writer) {  // the first time, if it ever ran
     core->stop(effects);
     flush_effects();
@@ -183,6 +184,7 @@ milliseconds GroupHost::Impl::turn() {
   stepped |= !inputs.empty();
   inputs.clear();
   for (; !own_votes.empty(); own_votes.pop_front()) step(own_votes.front());
+  if (runtime.steady_ms() >= list_pool_at_ms) list_pool();
   if (stepped) publish_status();
   if (stepped) claim_seat();
   return milliseconds(ticked_ms - active_ms < kActiveForMs ? kTickMs : kIdleTickMs);
@@ -255,7 +257,19 @@ void GroupHost::Impl::take(ExecutedPtr& done) {
   step(group::Executed{summary_of(*done)});
 }
 
-void GroupHost::Impl::take(PoolQuestion& question) { question(*core); }
+void GroupHost::Impl::take(PoolQuestion& question) {
+  if (question.sender) question.reply(std::make_shared<const txpool::Waiting>(core->waiting(question.sender)));
+  else awaiting_pool_list.push_back(std::move(question.reply));
+}
+
+// A long list takes time from consensus, so requests that follow one are answered together, a little later.
+void GroupHost::Impl::list_pool() {
+  constexpr std::size_t kShortListMax = 256;
+  if (awaiting_pool_list.empty()) return;
+  const auto all = std::make_shared<const txpool::Waiting>(core->waiting({}));
+  if (all->pending.size() + all->queued.size() > kShortListMax) list_pool_at_ms = runtime.steady_ms() + kExpireMs;
+  for (WaitingReply& reply : std::exchange(awaiting_pool_list, {})) reply(all);
+}
 
 void GroupHost::Impl::take(HeadersReceived& received) { headers.receive(received.from, std::move(received.headers)); }
 
@@ -366,39 +380,11 @@ void GroupHost::wait_transactions(const port::WaitTransactions& request, port::R
   impl_->subscribers.wait_for_transactions(request.after, now, now + patience_ms, std::move(reply));
 }
 
-void GroupHost::pending_nonce(const Address& sender, std::uint64_t account_nonce,
-                              std::move_only_function<void(std::uint64_t)> reply) {
-  if (impl_->inbox.full()) return reply(account_nonce);  // what waits in the pool is anybody's guess
-  impl_->ask(PoolQuestion([=, reply = std::move(reply)](const group::GroupCore& core) mutable {
-    reply(core.pending_nonce(sender, account_nonce));
-  }));
-}
-
-namespace {
-
-// Only a long list is cached. A short one is cheap, and clients expect it to include what they have just sent.
-std::shared_ptr<const txpool::Waiting> list_pool(const group::GroupCore& core, TtlCache<txpool::Waiting>& cache,
-                                                 TimeMs now_ms) {
-  constexpr std::size_t kUncachedMax = 256;
-  txpool::Waiting all = core.waiting({});
-  if (all.pending.size() + all.queued.size() > kUncachedMax) return cache.keep(std::move(all), now_ms);
-  return std::make_shared<const txpool::Waiting>(std::move(all));
-}
-
-}  // namespace
-
 void GroupHost::waiting(const std::optional<Address>& sender, WaitingReply reply) {
-  const auto known = [&impl = *impl_, sender] {
-    return sender ? nullptr : impl.all_that_waits.find(impl.runtime.steady_ms());
-  };
-  if (auto all = known()) return reply(std::move(all));
   if (impl_->inbox.full()) return reply(fail(Code::rate_limited, "this node is busy: try again later"));
-  impl_->ask(
-      PoolQuestion([&impl = *impl_, known, sender, reply = std::move(reply)](const group::GroupCore& core) mutable {
-        if (sender) return reply(std::make_shared<const txpool::Waiting>(core.waiting(sender)));
-        auto all = known();  // who asked just before had it made
-        reply(all ? std::move(all) : list_pool(core, impl.all_that_waits, impl.runtime.steady_ms()));
-      }));
+  // Once the strand has stopped, the core no longer changes and can be read here.
+  if (Input input = PoolQuestion{sender, std::move(reply)}; !impl_->inbox.push_answer(std::move(input)))
+    std::get<PoolQuestion>(input).reply(std::make_shared<const txpool::Waiting>(impl_->core->waiting(sender)));
 }
 
 void GroupHost::write_old_blocks(kv::WriteBatch rows, std::optional<BlockNumber> first_whole,

@@ -81,10 +81,10 @@ class GroupHost {
   // False: there is a later block already, and `reply` was not taken.
   [[nodiscard]] bool wait_blocks(const port::WaitBlocks& request, port::ReplyTo<port::WaitBlocks>& reply);
   void wait_transactions(const port::WaitTransactions& request, port::ReplyTo<port::WaitTransactions> reply);
-  // What waits in the pool, from the group thread; rate_limited when that is behind. Of everybody it may be 100 ms old.
+  // Returns what waits in the pool, on the group thread. The list is never older than the call, but a long list of all
+  // senders may take 100 ms. Errors: rate_limited, if that thread is behind.
   using WaitingReply = std::move_only_function<void(Result<std::shared_ptr<const txpool::Waiting>>)>;
   void waiting(const std::optional<Address>& sender, WaitingReply reply);
-  void pending_nonce(const Address& sender, std::uint64_t account_nonce, std::move_only_function<void(std::uint64_t)> reply);
 
   // Queues entries of archived or restored blocks for the writer; any thread, between start() and stop(). If `rows`
   // change Tag::first_whole, pass its new value, or 0 if they erase it. `on_written` runs once the change is visible

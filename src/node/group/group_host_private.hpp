@@ -21,14 +21,16 @@
 #include "node/group/subscribers.hpp"
 #include "node/group/writer.hpp"
 #include "node/runtime/node_clock.hpp"
-#include "node/runtime/ttl_cache.hpp"
 #include "storage/ledger/log_index.hpp"
 
 namespace hanse::node {
 
 // What the inbox holds beside events of the core.
 struct Durable { std::uint64_t ticket = 0; BlockNumber appended = 0; };
-using PoolQuestion = std::move_only_function<void(const group::GroupCore&)>;  // answers by itself
+struct PoolQuestion {
+  std::optional<Address> sender;
+  GroupHost::WaitingReply reply;
+};
 struct HeadersReceived { NodeId from; SignedHeaders headers; };
 struct LogsIndexed {
   std::optional<kv::WriteBatch> section;
@@ -57,10 +59,7 @@ struct GroupHost::Impl final : CoreHost {
   void start_incoming();
   void share_memory(const GroupConfig& of_group);
   void tell_core(group::Event event) { inbox.push_answer(std::move(event)); }
-  // Once the strand has stopped nothing moves: the core is asked here.
-  void ask(PoolQuestion question) {
-    if (Input input = std::move(question); !inbox.push_answer(std::move(input))) std::get<PoolQuestion>(input)(*core);
-  }
+  void list_pool();
   void publish_status();
   void claim_seat();
   bool hears_everybody() const { return is_behind || is_isolated || !hanse::is_member(ledger->view()->config(), self); }
@@ -114,7 +113,6 @@ struct GroupHost::Impl final : CoreHost {
   RecentHints hints;
   ClientWaiters waiters;
   Subscribers subscribers;
-  TtlCache<txpool::Waiting> all_that_waits{100};
   StrandQueue<Input> inbox;                 // of the group thread
   std::atomic<std::size_t> peer_bytes{0};   // taken from peers since it looked
   DeviceRequests device_requests;           // closed by stop()
@@ -138,6 +136,8 @@ struct GroupHost::Impl final : CoreHost {
   std::vector<std::pair<NodeId, group::BodyRequest>> to_ask;  // once admission has passed what came before
   struct { BlockNumber number = 0; TimeMs at_ms = 0; std::size_t count = 0; } asked_for;   // the last one, and how many were
   std::map<BlockNumber, ExecutedPtr> appending;
+  std::vector<WaitingReply> awaiting_pool_list;
+  TimeMs list_pool_at_ms = 0;
   SeatClaims seat_claims;
   std::optional<TimeMs> member_seen_ms;
   NodeClock clock;

@@ -14,7 +14,6 @@
 #include "node/group/peers/serving.hpp"
 #include "node/runtime/lifetime_guard.hpp"
 #include "node/runtime/node_clock.hpp"
-#include "node/runtime/ttl_cache.hpp"
 
 namespace hanse::node {
 namespace {
@@ -277,15 +276,6 @@ TEST(Members, WhoWasRemovedGetsTheBlockThatSaysSoAndAFewMore) {
   EXPECT_FALSE(members.contains(after, 71, leaves));
   EXPECT_TRUE(members.contains(after, 71, stays));
   EXPECT_FALSE(members.contains(after, 7, stranger));
-}
-
-TEST(TtlCache, OneAnswerServesAllWhoAskMeanwhile) {
-  TtlCache<int> answer(100);
-  EXPECT_EQ(answer.find(5), nullptr);
-  const auto made = answer.keep(7, 1'000);
-  EXPECT_EQ(answer.find(1'099), made);
-  EXPECT_EQ(answer.find(1'100), nullptr);
-  EXPECT_EQ(*made, 7);
 }
 
 TEST(Serving, NobodyTakesTheTurnOfAllOthers) {

@@ -436,7 +436,7 @@ void GroupIndex::handle(port::FindByNonce request, port::ReplyTo<port::FindByNon
     if (!position) {
       const auto is_whole = check_indexed_from(node_, 1);
       if (is_whole) return std::nullopt;
-      const auto account = port::ask(node_, port::GetAccount{request.sender});
+      const auto account = port::ask(node_, port::GetAccount{.address = request.sender, .skips_pool = true});
       if (account && request.nonce >= account->nonce) return std::nullopt;
       return pass(is_whole);
     }

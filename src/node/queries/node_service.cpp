@@ -230,15 +230,32 @@ Result<port::TransactionView> NodeService::decided(const Hash& hash, const Ledge
   return out;
 }
 
+// A body is released only after its block is written, so the bodies must be searched before the ledger.
 void NodeService::handle(port::GetTransaction request, port::ReplyTo<port::GetTransaction> reply) {
+  const Body body = host_.bodies().find_by_hash(request.hash);
   auto found = decided(request.hash, *host_.view());
-  if (found || found.error().code != Code::not_found) return reply(std::move(found));
-  if (const Body body = host_.bodies().find_by_hash(request.hash)) return reply(port::TransactionView{*body, {}, {}, 0});
+  if (body && !found && found.error().code == Code::not_found) found = port::TransactionView{*body, {}, {}, 0};
   reply(std::move(found));
 }
 
+void NodeService::read_pool(const std::optional<Address>& sender, GroupHost::WaitingReply use) {
+  constexpr std::uint32_t kWriteTimeoutMs = 10'000;
+  host_.waiting(sender, [&host = host_, use = std::move(use)](auto waiting) mutable {
+    if (!waiting) return use(pass(waiting));
+    const BlockNumber decided = (*waiting)->decided;
+    port::ReplyTo<port::WaitBlocks> resume = [&host, decided, waiting = std::move(waiting),
+                                              use = std::move(use)](const Result<std::vector<Hash>>& blocks) mutable {
+      if (!blocks) use(pass(blocks));
+      else if (host.view()->head().number >= decided) use(std::move(waiting));
+      else use(fail(Code::timeout, "this node has not yet written block {}: try again, or use another node", decided));
+    };
+    const port::WaitBlocks written{.above = decided - 1, .timeout_ms = kWriteTimeoutMs};
+    if (host.view()->head().number >= decided || !host.wait_blocks(written, resume)) resume(std::vector<Hash>());
+  });
+}
+
 void NodeService::handle(port::GetPool request, port::ReplyTo<port::GetPool> reply) {
-  host_.waiting(request.sender, [this, request, reply = std::move(reply)](auto waiting) mutable {
+  read_pool(request.sender, [this, request, reply = std::move(reply)](auto waiting) mutable {
     if (!waiting) return reply(pass(waiting));
     host_.client_jobs().post([this, request, waiting = std::move(*waiting), reply = std::move(reply)]() mutable {
       reply(pool_view(host_.bodies(), *waiting, request.with_transactions));
@@ -247,7 +264,7 @@ void NodeService::handle(port::GetPool request, port::ReplyTo<port::GetPool> rep
 }
 
 void NodeService::handle(port::GetPendingBlock, port::ReplyTo<port::GetPendingBlock> reply) {
-  host_.waiting({}, [this, reply = std::move(reply)](auto waiting) mutable {
+  read_pool({}, [this, reply = std::move(reply)](auto waiting) mutable {
     if (!waiting) return reply(pass(waiting));
     host_.client_jobs().post([this, waiting = std::move(*waiting), reply = std::move(reply)]() mutable {
       reply(pending_block(*host_.view(), host_.bodies(), *waiting, host_.wall_ms()));
@@ -292,7 +309,8 @@ void NodeService::handle(port::GetGroupInfo, port::ReplyTo<port::GetGroupInfo> r
                                   .genesis = std::move(*genesis),
                                   .self = host_.config().key.public_key,
                                   .node_name = node_name_,
-                                  .genesis_number = view->genesis_number()});
+                                  .genesis_number = view->genesis_number(),
+                                  .has_strict_nonces = host_.config().limits.pool.has_strict_nonces});
 }
 
 void NodeService::handle(port::GetStatus, port::ReplyTo<port::GetStatus> reply) {

@@ -83,6 +83,10 @@ class NodeService {
   // Looks up a transaction in the ledger. Fails with not_found if it is absent.
   Result<port::TransactionView> decided(const Hash& hash, const ledger::LedgerView& view) const;
   bool has_executors() const;
+  // Calls `use` with a list of the pool, once the ledger has every block that was decided when the list was made. A
+  // transaction leaves the pool before its block is written, so only then is it in the list or in the latest view.
+  // `use` may run on the group strand. Errors: rate_limited, timeout.
+  void read_pool(const std::optional<Address>& sender, GroupHost::WaitingReply use);
   // Calls `use` in a client job with the state after block `at`, or with the pending state; or with an error.
   using PointUser = std::move_only_function<void(Result<std::unique_ptr<StatePoint>>)>;
   void with_point(const port::BlockRef& at, bool pending, PointUser use);

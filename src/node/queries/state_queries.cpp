@@ -180,23 +180,6 @@ Result<CallAnswer> try_brief_call(const GroupHost& host, const RunWatcher& watch
   return brief;
 }
 
-// A block's transactions leave the pool when it is decided, and enter the ledger when it is written. This waits for the
-// write, so that each transaction is in one of the two.
-void read_written_pool(GroupHost& host, std::move_only_function<void(Result<PoolSnapshot>)> use) {
-  host.waiting({}, [&host, use = std::move(use)](auto waiting) mutable {
-    if (!waiting) {
-      use(pass(waiting));
-      return;
-    }
-    const port::WaitBlocks written{.above = (*waiting)->decided - 1, .timeout_ms = 2'000};
-    port::ReplyTo<port::WaitBlocks> resume = [pool = PoolSnapshot{std::move(*waiting), host.wall_ms()},
-                                              use = std::move(use)](const Result<std::vector<Hash>>& blocks) mutable {
-      use(blocks ? Result<PoolSnapshot>(std::move(pool)) : pass(blocks));
-    };
-    if (host.view()->head().number > written.above || !host.wait_blocks(written, resume)) resume(std::vector<Hash>());
-  });
-}
-
 }  // namespace
 
 void NodeService::with_point(const port::BlockRef& at, bool pending, PointUser use) {
@@ -215,9 +198,9 @@ void NodeService::with_point(const port::BlockRef& at, bool pending, PointUser u
     run_pool(read_pool_(), std::move(use));
     return;
   }
-  read_written_pool(host_, [run_pool, use = std::move(use)](Result<PoolSnapshot> pool) mutable {
-    if (pool) run_pool(std::move(*pool), std::move(use));
-    else use(pass(pool));
+  read_pool({}, [&host = host_, run_pool, use = std::move(use)](auto waiting) mutable {
+    if (waiting) run_pool(PoolSnapshot{std::move(*waiting), host.wall_ms()}, std::move(use));
+    else use(pass(waiting));
   });
 }
 
@@ -305,20 +288,23 @@ void NodeService::handle(port::GetAccount request, port::ReplyTo<port::GetAccoun
     query_in_job(request, std::move(reply), read_account);
     return;
   }
-  const auto point = StatePoint::at(host_.view(), request.at);
-  auto account = point ? read_account(**point, request) : pass(point);
-  if (!account) return reply(pass(account));
-  const std::uint64_t account_nonce = account->nonce;
-  port::GetAccount::Reply answer = std::move(*account);
-  // Nothing of a contract waits, and nothing that waits belongs to an earlier block. The pool's strand writes short
-  // answers only.
+  const auto read = [&host = host_, request]() -> Result<port::GetAccount::Reply> {
+    const auto point = TRY(StatePoint::at(host.view(), request.at));
+    return read_account(*point, request);
+  };
+  auto account = read();
+  // The pool has nothing from a contract, and nothing that belongs to an earlier block.
   const bool is_latest = std::holds_alternative<std::monostate>(request.at);
-  if (!is_latest || !request.path.empty() || answer.code.size() > kDelegationSize) return reply(std::move(answer));
-  host_.pending_nonce(request.address, account_nonce,
-                      [answer = std::move(answer), reply = std::move(reply)](std::uint64_t nonce) mutable {
-                        answer.pending_nonce = nonce;
-                        reply(std::move(answer));
-                      });
+  if (request.skips_pool || !account || !is_latest || !request.path.empty() || account->code.size() > kDelegationSize)
+    return reply(std::move(account));
+  read_pool(request.address, [&host = host_, read, reply = std::move(reply)](auto waiting) mutable {
+    if (!waiting) return reply(pass(waiting));
+    host.news_jobs().post([read, next_nonce = (*waiting)->next_nonce, reply = std::move(reply)]() mutable {
+      auto latest = read();
+      if (latest) latest->pending_nonce = std::max(latest->nonce, next_nonce);
+      reply(std::move(latest));
+    });
+  });
 }
 
 void NodeService::handle(port::GetContractPaths request, port::ReplyTo<port::GetContractPaths> reply) {

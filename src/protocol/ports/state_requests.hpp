@@ -117,8 +117,11 @@ struct GetAccount {
   BlockRef at;
   bool pending = false;
   std::string path;  // if set, the account at this BFS path instead of `address`
+  // Set it unless Reply::pending_nonce is needed, which may take longer and fails if the node is overloaded.
+  bool skips_pool = false;
   static void fields(auto& self, auto&& field) {
     field(1, self.address), field(2, self.at), field(3, self.pending), field(4, self.path);
+    field(5, self.skips_pool);
   }
 };
 

@@ -39,10 +39,6 @@ GroupStatus GroupCore::status() const {
   return out;
 }
 
-std::uint64_t GroupCore::pending_nonce(const Address& sender, std::uint64_t account_nonce) const {
-  return parts_->pool.pending_nonce(sender, account_nonce);
-}
-
 std::vector<Hash> GroupCore::still_missing(std::span<const Hash> hashes) const {
   auto missing = parts_->pool.missing(hashes);
   std::erase_if(missing, [this](const Hash& hash) { return !parts_->pool.is_needed(hash); });

@@ -51,7 +51,6 @@ class GroupCore {
   void stop(Effects& effects);             // once, after the last step: what the next start should know (a crash does without)
 
   GroupStatus status() const;
-  std::uint64_t pending_nonce(const Address& sender, std::uint64_t account_nonce) const;
   txpool::Waiting waiting(const std::optional<Address>& sender) const;
   std::vector<Hash> still_missing(std::span<const Hash> hashes) const;   // not held, and a live proposal lists them
   std::size_t pending_count() const;

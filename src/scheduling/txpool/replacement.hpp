@@ -30,6 +30,11 @@ inline bool is_later_than(const Entry& rival, const Hash& hash, const TxHistory&
          (history.submitted_ms == 0 || history.submitted_ms >= rival.submitted_ms);
 }
 
+// With strict nonces, two different payments that collide on a nonce do not displace each other by accident.
+inline bool may_replace_strictly(const TxSummary& tx, const TxSummary& rival) {
+  return outbids(tx, rival, false) || tx.is_cancellation || tx.call_key == rival.call_key;
+}
+
 // Adds what a peer knows about the same transaction.
 inline void merge_history(Entry& entry, const TxHistory& history) {
   if (history.submitted_ms != 0) entry.submitted_ms = std::min(entry.submitted_ms, history.submitted_ms);

@@ -311,6 +311,7 @@ Waiting TxPool::waiting(const std::optional<Address>& sender) const {
   } else if (const auto found = parts_->senders.find(*sender); found != parts_->senders.end()) {
     for (const auto& [nonce, slot] : found->second->slots)
       if (slot.waiting) add(slot.waiting->tx);
+    out.next_nonce = pending_nonce(*sender, 0);
   }
   return out;
 }

@@ -32,6 +32,7 @@ struct DecidedBlock {
 struct Waiting {
   std::vector<Hash> pending, queued;  // could be sealed now, in time; behind a nonce that is missing
   BlockNumber decided = 0;            // the last block whose transactions have left the pool
+  std::uint64_t next_nonce = 0;       // of one sender: after its pending transactions; 0 if the pool has none
 };
 
 class TxPool {

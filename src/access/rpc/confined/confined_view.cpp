@@ -244,7 +244,8 @@ struct ConfinedView {
       if (recipient.code.empty()) view.node->send(std::move(request), std::move(reply));
       else reply(view.deny("the recipient is a contract that this client may not pay"));
     };
-    node->send(port::GetAccount{*transaction.to}, on_success(std::move(reply), std::move(submit)));
+    node->send(port::GetAccount{.address = *transaction.to, .skips_pool = true},
+               on_success(std::move(reply), std::move(submit)));
   }
 
   // The frames of a transaction cannot be confined, because every node must execute it in the same way. A trial run

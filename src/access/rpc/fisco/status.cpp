@@ -25,7 +25,8 @@ void from_account(const Group& group, Params& params, Reply reply, std::string (
   }
   const auto address = fixed_from_hex<20>(text);
   if (!address) return reply(write({}));
-  group.node->send(port::GetAccount{*address}, answer_with(std::move(reply), node_error, write));
+  group.node->send(port::GetAccount{.address = *address, .skips_pool = true},
+                   answer_with(std::move(reply), node_error, write));
 }
 
 JsonWriter& write_usage(JsonWriter& json, const port::Usage& usage) {

@@ -13,8 +13,9 @@ namespace {
 using Account = port::GetAccount::Reply;
 
 // (address, BLOCK) → what `write` makes of the account.
-void get_account(const Group& group, Params& params, Reply reply, bool pending, std::string (*write)(const Account&)) {
-  const port::GetAccount request{params.address(0, "address"), params.block_ref(1, "block"), pending};
+void get_account(const Group& group, Params& params, Reply reply, bool pending, std::string (*write)(const Account&),
+                 bool skips_pool = true) {
+  const port::GetAccount request{params.address(0, "address"), params.block_ref(1, "block"), pending, {}, skips_pool};
   if (!params.ok()) return reply(params.refusal());
   group.node->send(request, answer_with(std::move(reply), node_error, write));
 }
@@ -50,7 +51,8 @@ void get_transaction_count(const Group& group, Params& params, Reply reply) {
   get_account(
       group, params, std::move(reply), false,
       pending ? [](const Account& account) { return JsonWriter().quantity(account.pending_nonce).take(); }
-              : [](const Account& account) { return JsonWriter().quantity(account.nonce).take(); });
+              : [](const Account& account) { return JsonWriter().quantity(account.nonce).take(); },
+      !pending);
 }
 
 void get_storage_at(const Group& group, Params& params, Reply reply) {

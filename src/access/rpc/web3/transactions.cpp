@@ -81,17 +81,53 @@ void get_in_block(const Group& group, Params& params, Reply reply, std::string (
                    });
 }
 
-// Goes on with the transaction's hash once this node holds it, whoever brought it: a client whose first answer was lost
-// asks again, and would take an error for a reason to sign another payment.
+// Continues with the transaction's hash once this node holds it. A duplicate is an error only with strict nonces,
+// because a client that repeats a request after a lost response may take an error for a reason to sign another payment.
 void submit(const Group& group, Bytes bytes, Reply reply, std::move_only_function<void(const Hash&, Reply)> next) {
   port::SubmitTransaction request{{TransactionKind::web3, bytes}};
-  group.node->send(std::move(request), [bytes = std::move(bytes), reply = std::move(reply),
+  group.node->send(std::move(request), [node = group.node, bytes = std::move(bytes), reply = std::move(reply),
                                         next = std::move(next)](const Result<Hash>& taken) mutable {
     if (taken) return next(*taken, std::move(reply));
     const Code code = taken.error().code;
-    if (code == Code::already_in_pool || code == Code::already_in_chain)
-      return next(keccak256(bytes), std::move(reply));
-    reply(std::unexpected(node_error(taken.error())));
+    if (code != Code::already_in_pool && code != Code::already_in_chain)
+      return reply(std::unexpected(node_error(taken.error())));
+    node->send(port::GetGroupInfo{}, [hash = keccak256(bytes), reply = std::move(reply),
+                                      next = std::move(next)](const Result<port::GetGroupInfo::Reply>& info) mutable {
+      if (info && !info->has_strict_nonces) next(hash, std::move(reply));
+      else reply(refuse(kServerError, "already known"));
+    });
+  });
+}
+
+std::string describe_wait(const Result<port::GetStatus::Reply>& status) {
+  if (!status) return "the node's status is unavailable";
+  if (status->halted) return "this node has halted";
+  if (status->syncing) return "this node is catching up";
+  return fmt::format(
+      "its nonce leaves no gap, so the group is overloaded or has no quorum (this node is at block {}, with {} "
+      "connected members and {} pooled transactions)",
+      status->number, status->peers.size(), status->pending);
+}
+
+// Replies with the timeout error of EIP-7966, whose message names the cause.
+void explain_timeout(const port::Caller<port::NodePort>& node, const Hash& hash, Reply reply) {
+  auto respond = [hash, reply = std::move(reply)](const std::string& cause) mutable {
+    reply(refuse(4, "the transaction is in the pool but was not committed in time" + cause,
+                 JsonWriter().hex(hash).take()));
+  };
+  node->send(port::GetTransaction{hash}, [node, respond = std::move(respond)](Result<TransactionView> view) mutable {
+    if (!view || view->receipt) return respond("");
+    node->send(port::GetAccount{view->transaction.sender},
+               [node, nonce = view->transaction.nonce,
+                respond = std::move(respond)](const Result<port::GetAccount::Reply>& sender) mutable {
+                 if (sender && sender->pending_nonce < nonce)
+                   return respond(fmt::format(": nonce gap: it has nonce {}, but nonce {} has not been sent", nonce,
+                                              sender->pending_nonce));
+                 if (!sender) return respond(": " + sender.error().text);
+                 node->send(port::GetStatus{}, [respond = std::move(respond)](const auto& status) mutable {
+                   respond(": " + describe_wait(status));
+                 });
+               });
   });
 }
 
@@ -114,13 +150,13 @@ void send_raw_transaction_sync(const Group& group, Params& params, Reply reply) 
   if (!params.ok()) return reply(params.refusal());
   const auto wait_ms = static_cast<std::uint32_t>(std::min(timeout_ms, kSyncWaitMsMax));
   submit(group, std::move(bytes), std::move(reply), [node = group.node, wait_ms](const Hash& hash, Reply reply) {
-    node->send(port::WaitReceipt{hash, wait_ms}, [hash,
+    node->send(port::WaitReceipt{hash, wait_ms}, [node, hash,
                                                   reply = std::move(reply)](Result<TransactionView> view) mutable {
       if (view) return reply(receipt_json(*view));
       const Code code = view.error().code;
       if (code != Code::timeout && code != Code::pool_full && code != Code::rate_limited && code != Code::unreachable)
         return reply(std::unexpected(node_error(view.error())));
-      reply(refuse(4, "the transaction is in the pool but was not committed in time", JsonWriter().hex(hash).take()));
+      explain_timeout(node, hash, std::move(reply));
     });
   });
 }

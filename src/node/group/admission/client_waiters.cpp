@@ -76,14 +76,21 @@ void ClientWaiters::wait_for_receipt(const Hash& hash, TimeMs until_ms, ReceiptR
   reply(std::unexpected(kTooMany));
 }
 
+// Of several clients that submit the same transaction at once, only one is told that it is new.
 void ClientWaiters::accepted(std::span<const Hash> identities) {
-  std::vector<PoolWaiter> taken;
+  std::vector<std::pair<PoolWaiter, bool>> taken;
   {
     const std::lock_guard lock(mutex_);
-    for (const Hash& identity : identities)
-      for (PoolWaiter& waiter : take(for_pool_, identity)) taken.push_back(std::move(waiter));
+    for (const Hash& identity : identities) {
+      bool is_first = true;
+      for (PoolWaiter& waiter : take(for_pool_, identity))
+        taken.emplace_back(std::move(waiter), std::exchange(is_first, false));
+    }
   }
-  for (PoolWaiter& waiter : taken) waiter.reply(waiter.hash);
+  for (auto& [waiter, is_first] : taken) {
+    if (is_first) waiter.reply(waiter.hash);
+    else waiter.reply(fail(Code::already_in_pool, "the transaction is already in the pool"));
+  }
 }
 
 void ClientWaiters::refused(const Hash& identity, const Error& error) {

@@ -50,6 +50,12 @@ Result<void> check_sender(const Transaction& tx, const state::Account& account, 
 
 std::uint64_t saturated(const U256& value) { return value.fits_u64() ? value.limbs[0] : ~std::uint64_t{0}; }
 
+// Only the sender could cause a collision, so the hash need not be cryptographic.
+std::uint64_t call_key_of(const Transaction& tx) {
+  const auto hash = [](BytesView bytes) { return std::hash<std::string_view>()(as_text(bytes)); };
+  return (hash(tx.input) * 31 + (tx.to ? hash(*tx.to) : 0)) * 31 + hash(tx.value.to_be());
+}
+
 Result<TxSummary> summary_of(const Transaction& tx, const std::optional<Bytes>& row, const ledger::LedgerView& view) {
   TxSummary summary;
   summary.hash = tx.identity;
@@ -60,6 +66,8 @@ Result<TxSummary> summary_of(const Transaction& tx, const std::optional<Bytes>& 
   summary.tip = tx.kind == TransactionKind::native || tx.type < 2 ? summary.fee_cap : saturated(tx.max_priority_fee);
   if (tx.kind == TransactionKind::native) summary.nonce_key = ledger::nonce_key_of(view.config().suite, tx.nonce_text);
   if (tx.has_identity_v2) summary.hash_key = tx.hash;
+  summary.call_key = call_key_of(tx);
+  summary.is_cancellation = tx.to == tx.sender && tx.value.is_zero() && tx.input.empty();
   summary.block_limit = tx.block_limit;
   summary.gas_limit = tx.gas_limit;
   summary.size = static_cast<std::uint32_t>(tx.encoded.size());

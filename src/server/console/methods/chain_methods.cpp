@@ -200,7 +200,7 @@ Result<Json> block(const Call& call) {
 
 Result<Json> account(const Call& call) {
   const Address address = Address::of(call.arguments.bytes("address"));
-  const auto found = TRY(call.ask(port::GetAccount{address}));
+  const auto found = TRY(call.ask(port::GetAccount{.address = address, .skips_pool = true}));
   Json answer{{"balance", found.balance.to_decimal()},
               {"nonce", found.nonce},
               {"code_size", found.code.size()},
