@@ -4,6 +4,12 @@ pragma solidity ^0.8.27;
 
 /// @notice The Foundry cheatcodes that these tests use. forge-std has no package from its authors on npm.
 interface Vm {
+    struct Log {
+        bytes32[] topics;
+        bytes data;
+        address emitter;
+    }
+
     function prank(address sender) external;
     function startPrank(address sender) external;
     function stopPrank() external;
@@ -20,6 +26,8 @@ interface Vm {
     function expectRevert(bytes calldata data) external;
     function expectPartialRevert(bytes4 selector) external;
     function expectEmit(address emitter) external;
+    function recordLogs() external;
+    function getRecordedLogs() external returns (Log[] memory);
     function assertTrue(bool condition) external pure;
     function assertFalse(bool condition) external pure;
     function assertEq(bool left, bool right) external pure;

@@ -9,14 +9,24 @@ import {HolderList} from "./HolderList.sol";
 
 /// @title Regulated token
 /// @notice An ERC-20 token for admitted holders, with issuers, freezing, pausing, forced transfers and payment
-/// references. References and reasons are public, and have at most 140 bytes.
+/// references. References, payment IDs and reasons are public, and have at most 140 bytes.
 /// @dev An account is active if it is admitted and not frozen. The token's own address never counts as admitted.
 contract RegulatedToken is ERC20, AccessControl, Pausable {
+    /// @dev One item of a batch, with the arguments of `transferOnce`.
+    struct Payment {
+        address to;
+        uint256 amount;
+        string id;
+    }
+
     /// @notice The role that mints and redeems.
     bytes32 public constant ISSUER_ROLE = keccak256("ISSUER_ROLE");
 
     /// @notice The role that freezes, pauses and forces transfers.
     bytes32 public constant COMPLIANCE_ROLE = keccak256("COMPLIANCE_ROLE");
+
+    /// @notice The most payments in one batch.
+    uint256 public constant PAYMENTS_MAX = 256;
 
     uint256 private constant TEXT_BYTES_MAX = 140;
 
@@ -27,6 +37,9 @@ contract RegulatedToken is ERC20, AccessControl, Pausable {
 
     /// @notice Whether an account is frozen. A frozen account cannot send, receive or spend an allowance.
     mapping(address account => bool) public isFrozen;
+
+    /// @notice Whether a payer has paid an ID with `transferOnce` or `transferOnceBatch`, to any recipient.
+    mapping(address payer => mapping(string id => bool)) public isPaid;
 
     /// @notice Describes the `Transfer` event directly before it.
     /// @param ref The payment reference.
@@ -53,10 +66,16 @@ contract RegulatedToken is ERC20, AccessControl, Pausable {
     error NotAdmitted(address account);
     /// @notice The account is frozen.
     error AccountFrozen(address account);
-    /// @notice The reference or reason has more than 140 bytes.
+    /// @notice The reference, payment ID or reason has more than 140 bytes.
     error TextTooLong(uint256 length);
     /// @notice The reason is empty.
     error ReasonRequired();
+    /// @notice The payment ID is empty.
+    error IdRequired();
+    /// @notice The caller has already paid this ID, or the batch contains it twice.
+    error DuplicateId(string id);
+    /// @notice The batch is empty, or has more than `PAYMENTS_MAX` payments.
+    error InvalidBatchSize(uint256 size);
 
     /// @notice Creates a token without a supply, issuers or compliance officers.
     /// @param tokenName The ERC-20 name.
@@ -115,6 +134,29 @@ contract RegulatedToken is ERC20, AccessControl, Pausable {
     {
         success = transferFrom(from, to, amount);
         _emitReference(ref);
+    }
+
+    /// @notice Calls `transfer`, unless the caller has already paid this ID. A call that reverts uses up no ID.
+    /// @param to An active account.
+    /// @param amount The amount.
+    /// @param id The payment ID, which must not be empty. It is also the payment reference. Each payer has its own IDs.
+    function transferOnce(address to, uint256 amount, string memory id) public {
+        if (bytes(id).length == 0) revert IdRequired();
+        // This precedes the transfer's checks, so that a retry gets this error even if the payer can no longer pay.
+        if (isPaid[msg.sender][id]) revert DuplicateId(id);
+        isPaid[msg.sender][id] = true;
+        transfer(to, amount);
+        _emitReference(id);
+    }
+
+    /// @notice Calls `transferOnce` for each payment, in order. If one reverts, none is made.
+    /// @param payments From 1 to `PAYMENTS_MAX` payments.
+    function transferOnceBatch(Payment[] calldata payments) external {
+        if (payments.length == 0 || payments.length > PAYMENTS_MAX) revert InvalidBatchSize(payments.length);
+        for (uint256 i = 0; i < payments.length; i++) {
+            Payment calldata payment = payments[i];
+            transferOnce(payment.to, payment.amount, payment.id);
+        }
     }
 
     /// @notice Freezes or unfreezes an account. Only compliance can call this.
@@ -185,6 +227,8 @@ contract RegulatedToken is ERC20, AccessControl, Pausable {
 
     // The list's owner can admit any address, including these two.
     function _requireAdmitted(address account) internal view {
+        // A batch makes this call in a loop. It is bounded, and is meant to revert as a whole.
+        // slither-disable-next-line calls-loop
         if (account == address(0) || account == address(this) || !holderList.isAdmitted(account)) {
             revert NotAdmitted(account);
         }

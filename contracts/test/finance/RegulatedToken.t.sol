@@ -8,7 +8,7 @@ import {IERC20Errors} from "@openzeppelin/contracts/interfaces/draft-IERC6093.so
 import {IERC20} from "@openzeppelin/contracts/token/ERC20/IERC20.sol";
 import {Pausable} from "@openzeppelin/contracts/utils/Pausable.sol";
 import {HolderList, RegulatedToken as Token} from "../../src/finance/RegulatedToken.sol";
-import {Test} from "../Test.sol";
+import {Test, Vm} from "../Test.sol";
 
 contract RegulatedTokenTest is Test {
     address private constant ISSUER = address(0x15);
@@ -70,6 +70,101 @@ contract RegulatedTokenTest is Test {
         send(SPENDER, abi.encodeCall(token.transferFromWithReference, (ALICE, BOB, 5, "INV-1")));
         expectPayment(ALICE, address(0));
         send(ISSUER, abi.encodeCall(token.redeem, (ALICE, 5, "INV-1")));
+        expectPayment(ALICE, BOB);
+        send(ALICE, once(BOB, 5, "INV-1"));
+    }
+
+    // The export takes a payment's reference from the log directly after its `Transfer`.
+    function test_ABatchEmitsTheSameLogsAsTransfersWithReferences() public {
+        vm.recordLogs();
+        send(ALICE, abi.encodeCall(token.transferWithReference, (BOB, 1, "A")));
+        send(ALICE, abi.encodeCall(token.transferWithReference, (ALICE, 2, "B")));
+        Vm.Log[] memory expected = vm.getRecordedLogs();
+        vm.assertEq(expected.length, 4);
+        send(ALICE, batch(Token.Payment(BOB, 1, "A"), Token.Payment(ALICE, 2, "B")));
+        vm.assertEq(keccak256(abi.encode(vm.getRecordedLogs())), keccak256(abi.encode(expected)));
+    }
+
+    function test_AnIdIsPaidOnceWhateverTheRecipientAndAmount() public {
+        vm.assertFalse(token.isPaid(ALICE, "A"));
+        send(ALICE, once(BOB, 5, "A"));
+        vm.assertTrue(token.isPaid(ALICE, "A"));
+        rejectsDuplicate(once(BOB, 5, "A"), "A");
+        rejectsDuplicate(once(ALICE, 6, "A"), "A");
+        vm.assertEq(token.balanceOf(BOB), 5);
+    }
+
+    function test_ARetryIsADuplicateEvenIfThePayerCanNoLongerPay() public {
+        send(ALICE, once(BOB, 100, "A"));
+        admit(ALICE, false);
+        send(OFFICER, abi.encodeCall(token.setFrozen, (ALICE, true, "")));
+        send(OFFICER, abi.encodeCall(token.pause, ()));
+        rejectsDuplicate(once(BOB, 100, "A"), "A");
+    }
+
+    function test_EachPayerHasItsOwnIds() public {
+        send(BOB, once(ALICE, 0, "A"));
+        send(SPENDER, abi.encodeCall(token.transferFromWithReference, (ALICE, BOB, 1, "A")));
+        vm.assertFalse(token.isPaid(ALICE, "A"));
+        send(ALICE, once(BOB, 5, "A"));
+    }
+
+    function test_AFailedPaymentDoesNotUseUpItsId() public {
+        rejects(ALICE, once(BOB, 101, "A"), IERC20Errors.ERC20InsufficientBalance.selector);
+        send(ALICE, once(BOB, 100, "A"));
+    }
+
+    function test_AnIdHasFrom1To140Bytes() public {
+        Token.Payment memory valid = Token.Payment(BOB, 1, "A");
+        string memory long = string(new bytes(141));
+        rejects(ALICE, once(BOB, 1, ""), Token.IdRequired.selector);
+        rejects(ALICE, batch(valid, Token.Payment(BOB, 1, "")), Token.IdRequired.selector);
+        rejects(ALICE, once(BOB, 1, long), Token.TextTooLong.selector);
+        rejects(ALICE, batch(valid, Token.Payment(BOB, 1, long)), Token.TextTooLong.selector);
+        send(ALICE, once(BOB, 1, string(new bytes(140))));
+    }
+
+    function test_ABatchSharesItsIdsWithSinglePaymentsAndIsAtomic() public {
+        send(ALICE, once(BOB, 1, "A"));
+        Token.Payment memory fresh = Token.Payment(BOB, 2, "B");
+        rejectsDuplicate(batch(fresh, Token.Payment(BOB, 1, "A")), "A");
+        rejectsDuplicate(batch(fresh, fresh), "B");
+        rejects(ALICE, batch(fresh, Token.Payment(SPENDER, 1, "C")), Token.NotAdmitted.selector);
+        vm.assertEq(token.balanceOf(BOB), 1);
+        send(ALICE, batch(fresh, Token.Payment(BOB, 4, "C")));
+        rejectsDuplicate(once(BOB, 4, "C"), "C");
+        vm.assertEq(token.balanceOf(BOB), 7);
+    }
+
+    function test_ABatchHasFrom1To256Payments() public {
+        rejects(ALICE, batchOfSize(0), Token.InvalidBatchSize.selector);
+        rejects(ALICE, batchOfSize(257), Token.InvalidBatchSize.selector);
+        send(ALICE, batchOfSize(256));
+    }
+
+    // Each seed picks a payer and two of eight IDs. An ID's amount is its own bit, so a sum shows which IDs were paid.
+    function testFuzz_RandomRetriesPayEachIdAtMostOnce(uint8[12] memory seeds) public {
+        address[2] memory payers = [ALICE, BOB];
+        uint256[2] memory paid;
+        admit(SPENDER, true);
+        send(ISSUER, abi.encodeCall(token.mint, (ALICE, 900, "")));
+        send(ISSUER, abi.encodeCall(token.mint, (BOB, 1000, "")));
+        for (uint256 i = 0; i < seeds.length; i++) {
+            uint256 payer = seeds[i] % 2;
+            Token.Payment memory first = paymentOfBit((seeds[i] >> 2) % 8);
+            Token.Payment memory second = paymentOfBit(seeds[i] >> 5);
+            bool isBatch = seeds[i] & 2 != 0;
+            uint256 bits = isBatch ? first.amount | second.amount : first.amount;
+            bytes memory data = isBatch ? batch(first, second) : once(first.to, first.amount, first.id);
+            if (paid[payer] & bits != 0 || (isBatch && first.amount == second.amount)) {
+                rejects(payers[payer], data, Token.DuplicateId.selector);
+            } else {
+                send(payers[payer], data);
+                paid[payer] |= bits;
+            }
+            vm.assertEq(token.balanceOf(payers[payer]), 1000 - paid[payer]);
+            vm.assertEq(token.isPaid(payers[payer], first.id), paid[payer] & first.amount != 0);
+        }
     }
 
     function test_TextsHaveAtMost140Bytes() public {
@@ -146,6 +241,40 @@ contract RegulatedTokenTest is Test {
         rejects(SPENDER, abi.encodeCall(token.transferFrom, (ALICE, BOB, 1)), expected);
         rejects(ISSUER, abi.encodeCall(token.mint, (ALICE, 1, "")), expected);
         rejects(ISSUER, abi.encodeCall(token.redeem, (ALICE, 1, "")), expected);
+        rejects(ALICE, once(BOB, 1, "A"), expected);
+        rejects(BOB, once(ALICE, 0, "A"), expected);
+        rejects(ALICE, batchOfSize(1), expected);
+        rejects(BOB, batch(Token.Payment(BOB, 0, "A"), Token.Payment(ALICE, 0, "B")), expected);
+    }
+
+    function once(address to, uint256 amount, string memory id) private pure returns (bytes memory) {
+        return abi.encodeCall(Token.transferOnce, (to, amount, id));
+    }
+
+    function batch(Token.Payment memory first, Token.Payment memory second) private pure returns (bytes memory) {
+        Token.Payment[] memory payments = new Token.Payment[](2);
+        payments[0] = first;
+        payments[1] = second;
+        return abi.encodeCall(Token.transferOnceBatch, (payments));
+    }
+
+    function batchOfSize(uint256 size) private pure returns (bytes memory) {
+        Token.Payment[] memory payments = new Token.Payment[](size);
+        for (uint256 i = 0; i < size; i++) {
+            payments[i] = Token.Payment(BOB, 0, string(abi.encode(i)));
+        }
+        return abi.encodeCall(Token.transferOnceBatch, (payments));
+    }
+
+    function paymentOfBit(uint256 bit) private pure returns (Token.Payment memory) {
+        return Token.Payment(SPENDER, 1 << bit, string(abi.encode(bit)));
+    }
+
+    function rejectsDuplicate(bytes memory data, string memory id) private {
+        vm.prank(ALICE);
+        (bool succeeded, bytes memory result) = address(token).call(data);
+        vm.assertFalse(succeeded);
+        vm.assertEq(keccak256(result), keccak256(abi.encodeWithSelector(Token.DuplicateId.selector, id)));
     }
 
     function expectPayment(address from, address to) private {
