@@ -70,7 +70,7 @@ void GroupHost::Impl::ask_for_missing(const NodeId& from, group::BodyRequest req
   if (to_ask.size() >= kToAskMax) return;                // the core asks again
   to_ask.emplace_back(from, std::move(request));
   if (to_ask.size() > 1) return;                         // with the first
-  const auto after = [this] { ask([this](const group::GroupCore&) { ask_for_still_missing(); }); };
+  const auto after = [this] { inbox.push_answer(BodiesAdmitted{}); };
   if (!admission->push(AfterAdmission{after})) ask_for_still_missing();
 }
 

@@ -31,12 +31,13 @@ struct PoolQuestion {
   std::optional<Address> sender;
   GroupHost::WaitingReply reply;
 };
+struct BodiesAdmitted {};  // Admission has passed everything that came before a request for bodies.
 struct HeadersReceived { NodeId from; SignedHeaders headers; };
 struct LogsIndexed {
   std::optional<kv::WriteBatch> section;
 };  // none: nothing to write yet
 using Input = std::variant<group::Event, Durable, ExecutedPtr, PoolQuestion, HeadersReceived, CheckedHeaders,
-                           LogsIndexed, VoteSigned>;
+                           LogsIndexed, VoteSigned, BodiesAdmitted>;
 
 struct GroupHost::Impl final : CoreHost {
   Impl(GroupHostConfig config, std::unique_ptr<ledger::Ledger> ledger, Runtime& runtime, Registry& registry,
@@ -55,6 +56,7 @@ struct GroupHost::Impl final : CoreHost {
   void take(CheckedHeaders& checked);
   void take(LogsIndexed& indexed);
   void take(VoteSigned& answer);
+  void take(BodiesAdmitted&) { ask_for_still_missing(); }
   void step(const group::Event& event);
   void start_incoming();
   void share_memory(const GroupConfig& of_group);
