@@ -40,6 +40,23 @@ TEST_F(Replacement, AKnownOrderOverridesClocks) {
   EXPECT_EQ(client(web3(3, 7, 0)), std::nullopt);
 }
 
+TEST_F(Replacement, WithStrictNoncesAnEqualFeeOnlyCancelsOrRepeats) {
+  limits_.has_strict_nonces = true;
+  const auto calling = [](std::uint64_t id, std::uint64_t call_key) {
+    TxSummary tx = web3(id, 7, 0);
+    tx.call_key = call_key;
+    tx.is_cancellation = call_key == 0;
+    return tx;
+  };
+  ASSERT_EQ(client(calling(1, 10)), std::nullopt);
+  EXPECT_EQ(client(calling(2, 11)), Code::already_accepted);
+  EXPECT_EQ(gossip(calling(2, 11)), Code::already_accepted);
+  EXPECT_EQ(client(calling(3, 10)), std::nullopt);
+  EXPECT_EQ(client(calling(4, 0)), std::nullopt);
+  EXPECT_EQ(client(calling(5, 10)), Code::already_accepted);
+  EXPECT_EQ(client(offering(calling(6, 11), 1, 1)), std::nullopt);
+}
+
 TEST_F(Replacement, APeerCannotBlockAHigherOffer) {
   ASSERT_EQ(from_peer(1, now_, hashes({2})), std::nullopt);
   EXPECT_EQ(client(offering(web3(2, 7, 0), 1, 1)), std::nullopt);

@@ -87,6 +87,9 @@ function blocksOf(history, seen) {
       if (!same(final, seen.receipt)) throw new Error(`the receipt of ${seen.hash} was shown as ${brief(seen.receipt)}, it is ${brief(final)}`);
       return [place.block, Infinity];
     }
+    case 'accepted':
+      if (seen.offered <= seen.nonce || !seen.isKnown) throw new Error(`an accepted transaction was forgotten: ${brief(seen)}`);
+      return [0, Infinity];
     case 'transaction':
       if (seen.block === null) return until(seen.hash);
       if (history.places.get(seen.hash)?.block !== seen.block) throw new Error(`${seen.hash} was shown in block ${seen.block}, it is in ${history.places.get(seen.hash)?.block}`);

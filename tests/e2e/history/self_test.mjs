@@ -39,6 +39,7 @@ const wrongs = {
   'an early read at a stated block': [/stale or early/, ({ ops }) => ops.push(read(1, value('count', '1', 0)))],
   'a value that no block has': [/no block has that value/, ({ ops }) => ops.push(read(30, value('count', '3')))],
   'a value read after a later one': [/went back/, ({ ops }) => ops.push(read(30, value('count', '1')))],
+  'an accepted nonce that is offered again': [/forgotten/, ({ ops }) => ops.push(read(30, { see: 'accepted', nonce: 1, offered: 1, isKnown: true }))],
   'a block number that falls': [/went back/, ({ ops }) => ops.push(read(30, { see: 'head', block: 2 }))],
   'a block that was not decided': [/the chain ends/, ({ ops }) => ops.push(read(30, { see: 'head', block: 4 }))],
   'a block with another hash': [/was shown with hash/, ({ ops }) => ops.push(read(30, { see: 'header', block: 3, hash: hash(9) }))],

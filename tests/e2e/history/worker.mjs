@@ -40,6 +40,15 @@ async function receiptOf(connection, hash, until) {
   return null;
 }
 
+async function askAboutAccepted(connection, account, nonce, hash) {
+  const begin = clock();
+  try {
+    const offered = Number(await connection.ask('eth_getTransactionCount', account.address, 'pending'));
+    const isKnown = await connection.ask('eth_getTransactionByHash', hash) !== null;
+    note({ client: connection.name, begin, seen: { see: 'accepted', hash, nonce, offered, isKnown } });
+  } catch { /* the node is away, and has lost its pool */ }
+}
+
 // Two nodes do this for one account at the same time and send the same transactions: each must run once.
 async function writeWeb3(connection, account) {
   while (!run.stop) {
@@ -51,7 +60,8 @@ async function writeWeb3(connection, account) {
       const raw = await transactionOf(account, nonce), hash = ethers.keccak256(raw);
       run.hashes.push(hash);
       begin = clock();
-      await connection.ask('eth_sendRawTransaction', raw).catch(() => {});   // known, too old, or away: the receipt tells
+      // After an error, the receipt tells what has happened.
+      if (await connection.ask('eth_sendRawTransaction', raw).catch(() => null)) await askAboutAccepted(connection, account, nonce, hash);
       const receipt = await receiptOf(connection, hash, clock() + 3000);
       note({ client: connection.name, begin, hash, outcome: receipt ? 'ok' : 'unknown' });
     } catch { await sleep(50); }

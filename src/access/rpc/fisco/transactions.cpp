@@ -5,6 +5,7 @@
 #include "access/rpc/fisco/group_news.hpp"
 #include "access/rpc/fisco/handlers.hpp"
 #include "access/rpc/fisco/shapes.hpp"
+#include "protocol/ports/dropped_message.hpp"
 #include "protocol/system_contracts.hpp"
 
 namespace hanse::rpc::fisco {
@@ -78,7 +79,9 @@ Result<Address> caller_of(Suite suite, const std::string& to, BytesView data, By
 // The transaction is in the pool. That nobody can wait for it must not sound like a refusal: who signs it anew pays
 // twice.
 RpcError wait_error(const Error& error) {
-  if (error.code != Code::pool_full && error.code != Code::rate_limited && !is_away(error)) return node_error(error);
+  if (error.code == Code::timeout) return node_error(error);
+  if (error.code != Code::pool_full && error.code != Code::rate_limited && !is_away(error))
+    return node_error(error.with_text(error.text + kDroppedFromPool));
   return node_error({Code::timeout, fmt::format("the transaction was accepted, but {}; request its receipt later",
                                                 is_away(error) ? error.text : "too many clients are waiting")});
 }

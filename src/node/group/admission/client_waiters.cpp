@@ -61,7 +61,7 @@ void ClientWaiters::wait_for_pool(const Hash& identity, const Hash& hash, TimeMs
       return;
     }
   }
-  reply(std::unexpected(kTooMany));
+  reply(fail(Code::timeout, "too many clients are waiting on this node; the transaction may still be accepted"));
 }
 
 void ClientWaiters::wait_for_receipt(const Hash& hash, TimeMs until_ms, ReceiptReply reply) {
