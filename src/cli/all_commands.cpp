@@ -48,6 +48,7 @@ void add_all_commands(Commands& commands) {
   add_profile(commands);
   add_account(commands);
   add_payments(commands);
+  add_outbox(commands);
   add_confidential(commands);
   add_key(commands);
   add_contract(commands);

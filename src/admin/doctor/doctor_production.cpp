@@ -206,6 +206,12 @@ Result<void> check_console_role(const Installation& site, Shortfalls& out) {
   return {};
 }
 
+Result<void> check_nonces(const Installation& site, Shortfalls& out) {
+  if (!site.node->config.limits.pool.has_strict_nonces)
+    out.emplace_back("two Ethereum payments that collide on a nonce can both appear to succeed");
+  return {};
+}
+
 Result<void> check_monitoring(const Installation& site, Shortfalls& out) {
   for (const auto& [process, rpc] : site.processes) {
     if (!rpc.console_port) out.push_back(process.name + " has no port for metrics and health checks");
@@ -258,6 +264,7 @@ constexpr ProductionCheck kProductionChecks[] = {
     {"audit", check_audit, "run `hanse client init`, and leave [audit] when_failing at reject"},
     {"monitoring", check_monitoring, "set [rpc] console_port and monitoring_clients", false},
     {"backups", check_backups, "set [backup] directory, and let the node finish a backup"},
+    {"nonces", check_nonces, "set [limits] strict_nonces to yes"},
 };
 
 Result<Installation> load_installation(const std::string& folder, TimeMs now_ms) {

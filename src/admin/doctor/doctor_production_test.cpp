@@ -96,6 +96,13 @@ TEST(DoctorProduction, NeedsASecondCaAndLastingCertificates) {
   EXPECT_PRED_FORMAT2(IsSubstring, "less than 90 more days", production_verdict(node, "certificates", 3570));
 }
 
+TEST(DoctorProduction, AsksForStrictNonces) {
+  const TestAccessChain chain;
+  EXPECT_PRED_FORMAT2(IsSubstring, "collide on a nonce", production_verdict(chain.at("node0"), "nonces"));
+  edit_node0(chain, {{"limits", "strict_nonces", "yes"}});
+  EXPECT_EQ(production_verdict(chain.at("node0"), "nonces"), "passed");
+}
+
 TEST(DoctorProduction, EncryptionMustCoverThePrivateKeys) {
   const TestAccessChain chain;
   const std::string node = chain.at("node0");

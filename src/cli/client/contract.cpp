@@ -67,6 +67,7 @@ std::string write_effects(JsonWriter& json, const client::TransactionEffects& ef
 }
 
 Answer render_outcome(const client::Outcome& outcome, const client::TransactionEffects* effects = nullptr) {
+  if (outcome.is_repeat) print_notice(kRepeatNotice);
   Answer answer;
   if (!outcome.contract_address.empty()) answer.text += fmt::format("contract     {}\n", outcome.contract_address);
   answer.text += fmt::format("transaction  {}\nblock        {}\n", outcome.transaction_hash, outcome.block_number);
@@ -131,6 +132,9 @@ Result<Answer> run_send(const client::ContractRequest& options) {
   TRY(shell::resolve_names(request, true));
   warn_if_no_contract(request);
   const client::Outcome outcome = TRY(client::contract_send(request));
+  if (request.checks_code && outcome.is_repeat && outcome.output.empty())
+    return fail(Code::not_found, "transaction {} was executed, but the node does not show its return value",
+                outcome.transaction_hash);
   const client::TransactionEffects effects = client::query_effects(request, outcome);
   return render_outcome(outcome, &effects);
 }
@@ -139,6 +143,7 @@ void add_signer(Command& app, client::ContractRequest& options) {
   add_account_options(app, options.from, options.accounts)->required();
   app.add_option("--value", options.value, "amount to send, in wei or with a unit, such as 1.5ether")
       ->capture_default_str();
+  add_id_option(app, options.tracking.id);
 }
 
 void add_target(Command& app, client::ContractRequest& options) {

@@ -5,6 +5,7 @@
 #include "base/hex.hpp"
 #include "base/text_table.hpp"
 #include "base/utc_time.hpp"
+#include "cli/shell/commands.hpp"
 #include "client/confidential/auditor.hpp"
 #include "client/confidential/key_file.hpp"
 #include "client/confidential/receipt.hpp"
@@ -48,6 +49,7 @@ struct Fields {
     return *this;
   }
   Fields& outcome(const client::Outcome& sent) {
+    if (sent.is_repeat) print_notice(kRepeatNotice);
     return text("transaction", sent.transaction_hash).block(sent.block_number);
   }
   Answer take() { return {format_table(rows), json.end_object().take()}; }
@@ -96,6 +98,7 @@ Result<std::uint64_t> read_amount(const Token& token, const std::string& typed) 
 Result<wallet::Payment> read_payment(const Token& token, const Options& options, wallet::Operation operation) {
   wallet::Payment payment{.operation = operation, .reference = options.reference};
   payment.acknowledges_interruption = options.acknowledges;
+  payment.id = options.id;
   payment.amount = TRY(read_amount(token, options.amount));
   if (operation != wallet::Operation::withdraw) payment.to = TRY(token.resolve(options.to));
   if (operation != wallet::Operation::hold) return payment;
@@ -163,7 +166,7 @@ Result<Answer> register_key(const Options& options) {
 Result<Answer> deposit(const Options& options) {
   Token token = TRY(Token::open(options.connection));
   const std::uint64_t amount = TRY(read_amount(token, options.amount));
-  const client::Outcome outcome = TRY(token.send(token.encode("deposit(uint64)", {U256(amount)})));
+  const client::Outcome outcome = TRY(token.send(token.encode("deposit(uint64)", {U256(amount)}), {.id = options.id}));
   return Fields().amount("amount", token, amount).outcome(outcome).take();
 }
 
@@ -179,6 +182,8 @@ Result<Answer> show_balance(const Options& options) {
   for (const wallet::PendingSpend& spend : pending) {
     constexpr const char* kStatusNames[] = {"waiting", "executed", "unknown"};
     const wallet::SpendStatus status = wallet::status_of(spend, state);
+    if (status == wallet::SpendStatus::failed || (spend.has_users_id && spend.state != outbox::State::pending))
+      continue;
     fields.json.begin_object().key("description").text(spend.description);
     fields.json.key("status").text(kStatusNames[std::to_underlying(status)]).end_object();
     fields.rows.push_back({"note", wallet::describe(spend, status)});
@@ -231,7 +236,7 @@ Result<Answer> refresh(const Options& options) {
 
 Result<Answer> end_hold(const Options& options, std::string_view signature) {
   Token token = TRY(Token::open(options.connection));
-  return render_sent(token.send(token.encode(signature, {U256(options.hold_id)})));
+  return render_sent(token.send(token.encode(signature, {U256(options.hold_id)}), {.id = options.id}));
 }
 
 Result<Answer> write_receipt(const Options& options) {

@@ -12,7 +12,7 @@ namespace hanse::cli::confidential_verbs {
 struct Options {
   wallet::Connection connection;
   std::vector<std::string> key_files, password_files;
-  std::string account, to, amount, reference, settler, deadline, transaction, file;
+  std::string account, to, amount, reference, settler, deadline, transaction, file, id;
   std::uint64_t hold_id = 0;
   std::optional<std::uint32_t> event;
   client::ProofRequest trust;

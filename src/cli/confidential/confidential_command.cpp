@@ -78,6 +78,7 @@ struct Verbs {
     }
     add_amount(command);
     add_acknowledge(command);
+    add_id_option(command, options->id);
     return command;
   }
 };
@@ -91,6 +92,7 @@ void add_owner_verbs(const Verbs& verbs) {
   Command& depositing =
       verbs.add_online("deposit", "make tokens confidential; the amount is public", "1000 --from test1", deposit);
   verbs.add_amount(depositing);
+  add_id_option(depositing, verbs.options->id);
   verbs.add_sender(depositing)->required();
   verbs.add_owner("balance", "decrypt an account's balance", "", show_balance);
   verbs.add_payment("transfer", "pay a hidden amount", "test2 12.50", Operation::transfer);

@@ -27,7 +27,8 @@ class GroupedFormatter : public CLI::Formatter {
 std::vector<HelpGroup> help_groups() {
   return {
       {"Get started", {"dev", "new", "contract", "chain", "doctor"}},
-      {"Use a chain", {"account", "balance", "transfer", "block", "tx", "receipt", "sql", "amop", "shell", "profile"}},
+      {"Use a chain",
+       {"account", "balance", "transfer", "outbox", "block", "tx", "receipt", "sql", "amop", "shell", "profile"}},
       {"Proofs and privacy", {"proof", "light", "confidential", "crypto"}},
       {"Run nodes", {"deploy", "node", "site", "rpc", "gateway", "executor", "console", "bench"}},
       {"Govern a network", {"org", "group", "proposal", "committee"}},

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
+#include "cli/client/rpc_options.hpp"
 #include "cli/command.hpp"
 #include "codec/json_writer.hpp"
 #include "services/signer/signer_service.hpp"
@@ -22,7 +23,7 @@ Result<Answer> signer_allow(const signer::SignerOptions& options) {
 
 Result<Answer> signer_run(const signer::SignerOptions& options, Format format) {
   const auto announce = [format](const signer::RunningSigner& running) {
-    const auto& [url, key_count, caller_count] = running;
+    const auto& [url, key_count, caller_count, accounts] = running;
     print_output(format == Format::json
                      ? JsonWriter().begin_object().key("url").text(url).end_object().take()
                      : fmt::format("serving {} key(s) to {} caller(s) at {}", key_count, caller_count, url));
@@ -30,10 +31,19 @@ Result<Answer> signer_run(const signer::SignerOptions& options, Format format) {
   return without_output(signer::run_signer(options, announce, print_notice));
 }
 
+Result<Answer> signer_serve(const signer::SignerOptions& options) {
+  return without_output(signer::serve_application(options, [](const signer::RunningSigner& running) {
+    JsonWriter json;
+    json.begin_object().key("url").text(running.url).key("accounts").begin_array();
+    for (const Address& account : running.accounts) json.hex(account);
+    print_output(json.end_array().end_object().take());
+  }));
+}
+
 }  // namespace
 
 void add_signer(Commands& commands) {
-  Command& noun = commands.noun("signer", "run a signing service that keeps keys separate from nodes and applications");
+  Command& noun = commands.noun("signer", "run a service that keeps keys, and sends each payment exactly once");
   const auto options = std::make_shared<signer::SignerOptions>();
   Command& adding = commands.add(noun, "add-key", "add a key, encrypted with the signer's password",
                                  "hanse signer add-key /tmp/signer --from governor.pem",
@@ -44,14 +54,23 @@ void add_signer(Commands& commands) {
   Command& running =
       commands.add(noun, "run", "run the service in the foreground; SIGHUP reloads access tokens",
                    "hanse signer run /tmp/signer", [options](Format format) { return signer_run(*options, format); });
-  for (Command* app : {&adding, &allowing, &running})
+  Command& serving =
+      commands.add(noun, "serve", "serve the application that starts it, until standard input is closed",
+                   "hanse signer serve /tmp/signer --from test0", [options](Format) { return signer_serve(*options); });
+  for (Command* app : {&adding, &allowing, &running, &serving})
     app->add_option("DIR", options->folder, "signer directory")->required();
   for (Command* app : {&adding, &running})
     app->add_option("--password-file", options->password_file,
                     "read the password from the first line of this file instead of prompting");
   adding.add_option("--from", options->from,
                     "address shown by `hanse account list`, or a key file (default: generate a key)");
-  adding.add_option("--accounts", options->accounts, "directory containing account keys")->capture_default_str();
+  serving
+      .add_option("--from", options->signs_as,
+                  "signing account; repeatable (default: the key in $HANSE_PRIVATE_KEY_FILE or $HANSE_PRIVATE_KEY)")
+      ->allow_extra_args(false);
+  for (Command* app : {&adding, &serving})
+    app->add_option("--accounts", options->accounts, "directory containing account keys")->capture_default_str();
+  add_node_options(serving, options->endpoint);
   adding.add_flag("--sm", options->sm, "use an SM2 key, for SM groups");
   allowing.add_option("NAME", options->caller, "caller name, used in the log")->required();
   allowing.add_option("--from,--as", options->signs_as, "accounts the caller may sign with")->required();
@@ -64,6 +83,7 @@ void add_signer(Commands& commands) {
                 "allow any transaction, including FISCO BCOS transactions; required for SM groups")
       ->excludes("--to")
       ->excludes("--value-max");
+  allowing.add_flag("--reads", options->may_read, "pass the caller's read requests on to the node");
 }
 
 }  // namespace hanse::cli

@@ -9,7 +9,11 @@ namespace hanse::cli {
 
 // Adds --from and --accounts, and returns --from.
 Option* add_account_options(Command& command, std::string& from, std::string& accounts);
+// Adds --id, for a command that sends one transaction.
+void add_id_option(Command& command, std::string& id);
+inline constexpr char kRepeatNotice[] = "note: this ID was used before, so this is the earlier transaction";
 
+void add_outbox(Commands& commands);
 void add_shell(Commands& commands);
 void add_profile(Commands& commands);
 void add_payments(Commands& commands);  // balance, transfer

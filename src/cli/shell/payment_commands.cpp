@@ -12,7 +12,7 @@ namespace {
 
 struct PaymentOptions {
   shell::Profile profile;
-  std::string account, amount, token;
+  std::string account, amount, token, id;
 };
 
 // Adds the amount to an open JSON object, and returns it as text.
@@ -34,7 +34,8 @@ Result<Answer> show_balance(const PaymentOptions& options) {
 
 Result<Answer> run_transfer(const PaymentOptions& options) {
   const auto [sent, outcome] =
-      TRY(shell::send_payment(options.profile, options.account, options.amount, options.token));
+      TRY(shell::send_payment(options.profile, options.account, options.amount, options.token, options.id));
+  if (outcome.is_repeat) print_notice(kRepeatNotice);
   JsonWriter json;
   const std::string amount = write_amount(json.begin_object().key("to").hex(sent.account), sent);
   json.key("transaction").text(outcome.transaction_hash).key("block_number").number(outcome.block_number);
@@ -60,6 +61,7 @@ void add_payments(Commands& commands) {
       .add_option("AMOUNT", options->amount,
                   "amount in wei, or with a gwei or ether suffix; with --token, a number of tokens")
       ->required();
+  add_id_option(transfer, options->id);
   for (Command* app : {&balance, &transfer}) {
     app->add_option("--token", options->token, "address or name of an ERC-20 token (default: the native coin)")
         ->check([](const std::string& value) { return trimmed(value).empty() ? "must not be empty" : ""; });

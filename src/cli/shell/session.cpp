@@ -43,7 +43,7 @@ Result<int> run_as_child(Argv argv) {
     if (errno != EINTR)
       return fail(Code::io, "cannot wait for the command: {}", std::generic_category().message(errno));
   if (WIFEXITED(status)) return WEXITSTATUS(status);
-  return fail(Code::io, "the command was interrupted; a transaction that it has already sent may still be committed");
+  return fail(Code::io, "the command was interrupted; `outbox list` shows any payment that may still be executed");
 }
 
 }  // namespace

@@ -1,13 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// The payments of one account whose outcome the user has not seen. Each is saved before it is sent, so a command that
-// is repeated after a crash or a lost response does not pay twice.
+// The payments of one account whose outcome the user has not seen. Each is a note on a payment in the outbox, which
+// stores it before it is sent. So a command that is repeated after a crash or a lost response does not pay twice.
 //
 // A proof is valid only for the account's counter, which every spend increments. While the counter is unchanged,
-// another attempt is safe, because at most one can be executed. The file contains only public data.
+// another attempt is safe, because at most one can be executed. A note reveals no amount.
 #pragma once
 
 #include "client/confidential/token.hpp"
+#include "client/outbox/outbox.hpp"
 #include "os/file_descriptor.hpp"
 
 namespace hanse::wallet {
@@ -16,29 +17,55 @@ struct PendingSpend {
   std::uint64_t counter = 0;
   confidential::Point remainder;  // The first commitment of the bucket that the spend creates.
   std::string description;        // One line.
+  Hash domain = {};               // The token's.
+  // The payment's digest, if its command had --acknowledge. Repeating that command does not acknowledge this spend.
+  std::optional<Hash> own_command = {};
+  bool has_users_id = false;  // The user can ask for its outcome by ID, so it needs no acknowledgement.
+
+  // These come from the outbox, and are not part of the note.
+  std::string id = {};
+  outbox::State state = outbox::State::pending;
+
+  static void fields(auto& self, auto&& field) {
+    field(1, self.counter), field(2, self.remainder), field(3, self.description), field(4, self.domain);
+    field(5, self.own_command), field(6, self.has_users_id);
+  }
 };
 
 enum class SpendStatus : std::uint8_t {
   waiting,   // It has not been executed, but still can be.
   executed,  // The account has its remainder.
   unknown,   // The account has spent since, or the node is behind.
+  failed,    // The account has spent since, and the outbox knows that this payment was not executed.
 };
 
 SpendStatus status_of(const PendingSpend& spend, const AccountState& account);
 std::string describe(const PendingSpend& spend, SpendStatus status);
 
+// Reads the notes that earlier releases kept in a file. Errors: corrupt, io.
+Result<std::vector<PendingSpend>> load_note_file(const std::string& path);
+
 class PendingSpends {
  public:
-  explicit PendingSpends(std::string path) : path_(std::move(path)) {}
+  // With a key, it waits for the account's other commands, and excludes them until this object is destroyed. Without
+  // one, it can only load. Errors: in_use, and those of the outbox.
+  static Result<PendingSpends> open(const Token& token, const Address& account, const KeyPair* key);
 
-  // Waits for the account's other commands, and excludes them until this object is destroyed. Errors: in_use, io.
-  Result<void> lock();
-  Result<std::vector<PendingSpend>> load() const;                 // Errors: corrupt, io.
-  Result<void> save(std::span<const PendingSpend> spends) const;  // The list is durable when it returns. Errors: io.
+  Result<std::vector<PendingSpend>> load();  // Oldest first.
+  // Durably removes the notes for which `is_done` returns true.
+  Result<void> remove_if(const std::function<bool(const PendingSpend&)>& is_done);
+  // Brings the interrupted payments to an end: finishes those that have a user's ID, and cancels the others.
+  Result<void> settle();
+  Result<bool> has_payment(const std::string& id);
 
  private:
-  std::string path_;
+  PendingSpends(std::string path, FileDescriptor lock, const Hash& domain, outbox::Outbox outbox)
+      : path_(std::move(path)), lock_(std::move(lock)), domain_(domain), outbox_(std::move(outbox)) {}
+
+  std::string path_;  // of the note file
   FileDescriptor lock_;
+  Hash domain_;
+  outbox::Outbox outbox_;
 };
 
 }  // namespace hanse::wallet

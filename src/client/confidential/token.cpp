@@ -105,7 +105,8 @@ Result<void> check_reference(std::string_view text) {
 Token::Token(const Connection& connection)
     : profile_(connection.profile),
       reader_(connection.light_url.empty() ? client::server_of(endpoint()) : net::ServerUrl{connection.light_url}),
-      reader_group_(connection.light_url.empty() ? endpoint().group : "") {}
+      reader_group_(connection.light_url.empty() ? endpoint().group : ""),
+      has_light_client_(!connection.light_url.empty()) {}
 
 Result<Token> Token::open(const Connection& connection) {
   const auto group = TRY(client::connect(connection.profile.endpoint));
@@ -265,10 +266,11 @@ Bytes Token::encode(std::string_view signature, Arguments arguments) const {
   return client::encode_call(suite_, signature, arguments);
 }
 
-Result<client::Outcome> Token::send(BytesView call_data) {
+Result<client::Outcome> Token::send(BytesView call_data, client::Tracking tracking) {
   client::ContractRequest request{profile_.endpoint, profile_.accounts, profile_.from};
   request.address = to_hex0x(address_);
   request.data = to_hex0x(call_data);
+  request.tracking = std::move(tracking);
   request.known.push_back({.abi = kErrorDeclarations});
   // This covers every operation. With a higher limit, nodes would verify conflicting payments one at a time.
   request.gas_limit_max = 10'000'000;

@@ -56,6 +56,7 @@ class Token {
   // Pins the latest block, after waiting for the block of the last transaction that send() committed.
   Result<void> pin_latest_block();
 
+  bool has_light_client() const { return has_light_client_; }
   BlockNumber block() const { return block_; }
   Suite suite() const { return suite_; }
   const Address& address() const { return address_; }
@@ -79,7 +80,7 @@ class Token {
 
   Bytes encode(std::string_view signature, Arguments arguments = {}) const;
   // Sends from the profile's account and waits for the block. Errors: those of client::contract_send().
-  Result<client::Outcome> send(BytesView call_data);
+  Result<client::Outcome> send(BytesView call_data, client::Tracking tracking = {});
   Result<std::uint64_t> created_hold_id(const client::Outcome& outcome) const;
 
  private:
@@ -94,6 +95,7 @@ class Token {
   shell::Profile profile_;
   sdk::JsonRpcClient reader_;
   std::string reader_group_;  // Empty if `reader_` has the Web3 API.
+  bool has_light_client_ = false;
   Suite suite_ = Suite::standard;
   Address address_;
   Hash domain_;

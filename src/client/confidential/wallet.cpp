@@ -2,21 +2,26 @@
 // Copyright the Hanse authors
 #include "client/confidential/wallet.hpp"
 
+#include <set>
+
 #include "base/hex.hpp"
 #include "client/confidential/key_file.hpp"
 #include "client/prover/prover.hpp"
-#include "client/shell/named_files.hpp"
+#include "codec/tars.hpp"
+#include "crypto/tokens.hpp"
 
 namespace hanse::wallet {
 namespace {
 
 using confidential::Reader;
 
-// After any other error, the transaction may have reached the pool.
+// After these errors, the outbox has the payment, and says that it has failed.
 bool is_final_failure(const Error& error) {
   return error.code == Code::execution_reverted || error.code == Code::execution_failed ||
          error.code == Code::insufficient_funds;
 }
+
+bool is_any(const PendingSpend& /*spend*/) { return true; }
 
 std::string describe_payment(const Payment& payment, BlockNumber block) {
   std::string what = payment.amount == 0 ? "refresh" : "withdrawal";
@@ -30,6 +35,7 @@ std::string describe_finished(std::span<const PendingSpend> spends, const Accoun
   std::string finding;
   for (const PendingSpend& spend : spends) {
     const SpendStatus status = status_of(spend, state);
+    if (spend.has_users_id) continue;
     if (status == SpendStatus::executed || (status == SpendStatus::unknown && finding.empty()))
       finding = describe(spend, status);
   }
@@ -53,9 +59,20 @@ Bytes encode_spend(const Token& token, const Payment& payment, const abi::Tail& 
 Wallet::Wallet(Token& token, const Address& account, const confidential::SecretKey& key, Notify notify)
     : token_(token), account_(account), key_(key), notify_(std::move(notify)) {}
 
-PendingSpends Wallet::pending_file() const {
-  return PendingSpends(
-      fmt::format("{}/confidential/{}-{}", shell::user_directory(), to_hex(token_.domain()), to_hex(account_)));
+Hash Wallet::digest_of(const Payment& payment) const {
+  return hmac_sha256(
+      as_text(key_.scalar().encoding),
+      fmt::format("payment {} {} {} {} {} {} {}", to_hex(token_.domain()), std::to_underlying(payment.operation),
+                  to_hex(payment.to), to_hex(payment.settler), payment.deadline_s, payment.amount, payment.reference));
+}
+
+// The outbox has its outcomes from the node, which a user with a light client does not trust.
+Result<std::vector<PendingSpend>> Wallet::read_pending() {
+  if (!notes_) notes_.emplace(TRY(PendingSpends::open(token_, account_, nullptr)));
+  auto spends = TRY(notes_->load());
+  if (token_.has_light_client())
+    for (PendingSpend& spend : spends) spend.state = outbox::State::pending;
+  return spends;
 }
 
 Result<void> Wallet::check_registered_key(const confidential::Point& registered) const {
@@ -95,19 +112,29 @@ Result<client::Outcome> Wallet::register_key() {
   return token_.send(token_.encode("register(bytes32,bytes)", {word_of(key_.public_key()), as_text(proof)}));
 }
 
-Result<PendingSpends> Wallet::begin_spending(bool acknowledges_interruption) {
+Result<void> Wallet::lock_notes() {
   const KeyPair signer = TRY(token_.load_signer());
   TRY(check_keys_differ(key_, signer));
-  PendingSpends file = pending_file();
-  TRY(file.lock());
-  if (!acknowledges_interruption) return file;
-  // The user cannot know the outcome of a spend that is still waiting, so that one is kept.
-  TRY(token_.pin_latest_block());
-  const AccountState state = TRY(token_.read_account(account_));
-  auto spends = TRY(file.load());
-  std::erase_if(spends, [&](const PendingSpend& spend) { return status_of(spend, state) != SpendStatus::waiting; });
-  TRY(file.save(spends));
-  return file;
+  notes_.reset();
+  notes_.emplace(TRY(PendingSpends::open(token_, account_, &signer)));
+  return {};
+}
+
+Result<void> Wallet::settle_earlier(const Payment& payment) {
+  // An acknowledgement covers only what the user can have known, so it comes first.
+  if (payment.acknowledges_interruption) {
+    TRY(token_.pin_latest_block());
+    const AccountState state = TRY(token_.read_account(account_));
+    std::set<Hash> acknowledged;
+    for (const PendingSpend& spend : TRY(read_pending())) {
+      const bool is_own = payment.id.empty() && spend.own_command == digest_of(payment);
+      if (!is_own && status_of(spend, state) != SpendStatus::waiting) acknowledged.insert(Hash::of(spend.remainder));
+    }
+    TRY(notes_->settle());
+    return notes_->remove_if(
+        [&](const PendingSpend& spend) { return acknowledged.contains(Hash::of(spend.remainder)); });
+  }
+  return notes_->settle();
 }
 
 Result<AccountState> Wallet::read_spendable() {
@@ -116,8 +143,10 @@ Result<AccountState> Wallet::read_spendable() {
   const auto spends = TRY(read_pending());
   const std::string finding = describe_finished(spends, state);
   if (finding.empty()) return state;
-  return fail(Code::refused, "{}. This command has paid nothing. To make a further payment, add --acknowledge",
-              finding);
+  return fail(Code::refused, "{}. This command has paid nothing. To make a further payment, add {}", finding,
+              std::ranges::any_of(spends, [](const PendingSpend& one) { return one.own_command.has_value(); })
+                  ? "--acknowledge, and a new --id if it is an equal payment"
+                  : "--acknowledge");
 }
 
 Result<void> Wallet::seal() {
@@ -128,7 +157,7 @@ Result<void> Wallet::seal() {
 
 Result<client::Outcome> Wallet::merge(std::uint64_t counter, std::span<const StoredBucket> buckets) {
   client::Outcome outcome = TRY(spend({Operation::withdraw}, counter, buckets));
-  TRY(pending_file().save({}));
+  TRY(notes_->remove_if(is_any));
   notify_(fmt::format("merged {} buckets in block {}", buckets.size(), outcome.block_number));
   return outcome;
 }
@@ -136,7 +165,11 @@ Result<client::Outcome> Wallet::merge(std::uint64_t counter, std::span<const Sto
 Result<void> Wallet::pay(const Payment& payment, const Report& report) {
   TRY(check_reference(payment.reference));
   if (payment.operation != Operation::withdraw) TRY(token_.read_key(payment.to));
-  const PendingSpends file = TRY(begin_spending(payment.acknowledges_interruption));
+  TRY(lock_notes());
+  // The outbox finishes a known payment from its own copy of the call.
+  if (!payment.id.empty() && TRY(notes_->has_payment(payment.id)))
+    return report(TRY(token_.send({}, {.id = payment.id, .digest = digest_of(payment)})));
+  TRY(settle_earlier(payment));
   while (true) {
     const AccountState state = TRY(read_spendable());
     const SpendPlan plan = plan_spend(state.buckets, payment.amount);
@@ -150,14 +183,15 @@ Result<void> Wallet::pay(const Payment& payment, const Report& report) {
     } else {
       const client::Outcome outcome = TRY(spend(payment, state.counter, plan.buckets));
       TRY(report(outcome));
-      if (const auto saved = file.save({}); !saved) notify_("warning: " + saved.error().text);
+      if (const auto saved = notes_->remove_if(is_any); !saved) notify_("warning: " + saved.error().text);
       return {};
     }
   }
 }
 
 Result<std::optional<client::Outcome>> Wallet::refresh(bool acknowledges_interruption) {
-  const PendingSpends file = TRY(begin_spending(acknowledges_interruption));
+  TRY(lock_notes());
+  TRY(settle_earlier({.operation = Operation::withdraw, .acknowledges_interruption = acknowledges_interruption}));
   AccountState state = TRY(read_spendable());
   if (std::ranges::any_of(state.buckets, &StoredBucket::is_open)) TRY(seal());
   std::optional<client::Outcome> last;
@@ -181,7 +215,7 @@ Result<client::Outcome> Wallet::spend(const Payment& payment, std::uint64_t coun
     auto outcome = submit(payment, counter, buckets, payload);
     if (!outcome && !is_final_failure(outcome.error())) return outcome;
     TRY(confirm_outcome(outcome.has_value()));
-    if (outcome) return outcome;
+    if (outcome || !payment.id.empty()) return outcome;  // An ID's failure is final.
     const Auditor current = TRY(token_.read_auditor());
     if (current.epoch <= auditor.epoch) return outcome;
     notify_("the auditor's key has changed; proving again");
@@ -196,9 +230,10 @@ Result<void> Wallet::confirm_outcome(bool is_success) {
   const auto spends = TRY(read_pending());
   if (spends.empty()) return fail(Code::corrupt, "the note of this payment was deleted; check whether it was executed");
   const SpendStatus status = status_of(spends.back(), state);
-  if (status == (is_success ? SpendStatus::executed : SpendStatus::waiting)) return {};
+  const bool has_failed = status == SpendStatus::waiting || status == SpendStatus::failed;
+  if (is_success ? status == SpendStatus::executed : has_failed) return {};
   const char* const report = is_success ? "success" : "a failure";
-  if (status == SpendStatus::waiting)
+  if (has_failed || spends.back().has_users_id)
     return fail(Code::refused, "the node reported {}, but {}", report, describe(spends.back(), status));
   return fail(Code::refused, "the node reported {}, but {}. To make a further payment, add --acknowledge", report,
               describe_finished(spends, state));
@@ -218,20 +253,17 @@ Result<Bytes> Wallet::prove(const Payment& payment, const ProofContext& context,
 
 Result<client::Outcome> Wallet::submit(const Payment& payment, std::uint64_t counter,
                                        std::span<const StoredBucket> buckets, BytesView payload) {
-  const PendingSpends file = pending_file();
   const std::size_t remainder_offset =
       payment.operation == Operation::withdraw ? 0 : confidential::EncryptedAmount::kSize;
-  auto spends = TRY(file.load());
-  spends.push_back(
-      {counter, confidential::Point::of(payload.subspan(remainder_offset)), describe_payment(payment, token_.block())});
-  TRY(file.save(spends));
-  auto outcome = token_.send(encode_spend(token_, payment, id_list_of(buckets), as_text(payload)));
+  PendingSpend note{counter, confidential::Point::of(payload.subspan(remainder_offset)),
+                    describe_payment(payment, token_.block()), token_.domain()};
+  note.has_users_id = !payment.id.empty();
+  if (payment.acknowledges_interruption) note.own_command = digest_of(payment);
   // The note stays after a reported failure too, because the node has the signed transaction.
-  if (outcome || is_final_failure(outcome.error())) return outcome;
-  return fail(outcome.error(),
-              "{}. The {} may still be executed. `hanse confidential balance` shows its outcome, and repeating this "
-              "command does not pay twice",
-              outcome.error().text, spends.back().description);
+  auto outcome = token_.send(encode_spend(token_, payment, id_list_of(buckets), as_text(payload)),
+                             {.id = payment.id, .digest = digest_of(payment), .note = tars::encode(note)});
+  if (outcome || outcome.error().code != Code::timeout) return outcome;
+  return fail(outcome.error(), "{}. Or repeat this command, which does not pay twice", outcome.error().text);
 }
 
 }  // namespace hanse::wallet

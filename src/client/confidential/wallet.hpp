@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
 // An owner's view of a confidential token. A wallet needs nothing but the encryption key and the token's current state.
-// Its only local state is the list in pending_spends.hpp.
+// Its only local state is the notes of pending_spends.hpp.
 #pragma once
 
 #include <functional>
@@ -19,6 +19,7 @@ struct Payment {
   std::string reference;
   // The user knows that an interrupted payment was or may have been executed, and wants to spend anyway.
   bool acknowledges_interruption = false;
+  std::string id = {};  // The user's ID for the payment, or empty.
 };
 
 class Wallet {
@@ -34,7 +35,7 @@ class Wallet {
   Result<AccountState> read_account();
   // Decrypts the holds from and to the account, or only the one with a non-zero `only_id`. Errors: not_found.
   Result<std::vector<StoredHold>> read_holds(std::uint64_t only_id);
-  Result<std::vector<PendingSpend>> read_pending() const { return pending_file().load(); }
+  Result<std::vector<PendingSpend>> read_pending();
 
   Result<client::Outcome> register_key();
 
@@ -46,9 +47,11 @@ class Wallet {
   Result<std::optional<client::Outcome>> refresh(bool acknowledges_interruption);
 
  private:
-  PendingSpends pending_file() const;
   Result<void> check_registered_key(const confidential::Point& registered) const;
-  Result<PendingSpends> begin_spending(bool acknowledges_interruption);
+  // Returns a keyed hash, from which nobody can guess the amount.
+  Hash digest_of(const Payment& payment) const;
+  Result<void> lock_notes();
+  Result<void> settle_earlier(const Payment& payment);
   // Reads the latest block, and fails unless every pending spend is still waiting.
   Result<AccountState> read_spendable();
   Result<void> seal();
@@ -65,6 +68,7 @@ class Wallet {
   Address account_;
   confidential::SecretKey key_;
   Notify notify_;
+  std::optional<PendingSpends> notes_;
 };
 
 }  // namespace hanse::wallet

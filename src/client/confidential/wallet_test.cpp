@@ -60,17 +60,26 @@ TEST(PendingSpends, OnlyAnUnchangedCounterMeansThatASpendIsWaiting) {
             SpendStatus::executed);
 }
 
+TEST(PendingSpends, TheOutboxDecidesOnlyWhatTheStateCannot) {
+  PendingSpend spend{5, confidential::Point::of(as_bytes("remainder"))};
+  spend.state = outbox::State::reverted;
+  EXPECT_EQ(status_of(spend, {.counter = 6}), SpendStatus::failed);
+  EXPECT_EQ(status_of(spend, {.counter = 6, .buckets = {{.data = confidential::Bucket::of(spend.remainder)}}}),
+            SpendStatus::executed);
+  spend.state = outbox::State::succeeded;
+  EXPECT_EQ(status_of(spend, {.counter = 6}), SpendStatus::executed);
+  EXPECT_EQ(status_of(spend, {.counter = 5}), SpendStatus::waiting);
+}
+
 TEST(PendingSpends, ADamagedFileIsNotTakenForAnEmptyOne) {
   const TemporaryFolder directory("pending");
   const std::string path = directory.path() / "spends";
-  const PendingSpends file(path);
-  EXPECT_TRUE(file.load().value().empty());
-  const PendingSpend spends[] = {{7, {}, "transfer to someone"}};
-  ASSERT_TRUE(file.save(spends));
-  EXPECT_EQ(file.load().value().at(0).description, "transfer to someone");
+  EXPECT_TRUE(load_note_file(path).value().empty());
+  ASSERT_TRUE(write_small_file(path, "7\t" + std::string(64, '0') + "\ttransfer to someone\n", kSecretMode));
+  EXPECT_EQ(load_note_file(path).value().at(0).description, "transfer to someone");
   ASSERT_TRUE(write_small_file(path, "7\n", kSecretMode));
-  ASSERT_FALSE(file.load());
-  EXPECT_EQ(file.load().error().code, Code::corrupt);
+  ASSERT_FALSE(load_note_file(path));
+  EXPECT_EQ(load_note_file(path).error().code, Code::corrupt);
 }
 
 TEST(Audit, FailsUnlessBalancesAndHoldsEqualThePool) {

@@ -12,6 +12,7 @@
 #include "client/requests/built_in_calls.hpp"
 #include "client/requests/contract_code.hpp"
 #include "client/requests/node_queries.hpp"
+#include "client/requests/sending.hpp"
 #include "client/requests/wasm_contract.hpp"
 #include "os/files.hpp"
 #include "protocol/contract_path.hpp"
@@ -44,6 +45,8 @@ Result<Outcome> sign_and_send(GroupClient& group, const ContractRequest& options
   const auto value = parse_number(options.value);
   if (!value) return fail(Code::bad_request, "--value {}: {}", options.value, value.error().text);
   order.value = *value;
+  order.tracking = options.tracking;
+  if (order.tracking.directory.empty()) order.tracking.directory = default_outbox_directory();
   auto outcome = group.send(key, order);
   order.from = address_of(key.suite, key.public_key);
   if (!outcome) return std::unexpected(with_error_name(outcome.error(), options, order));

@@ -5,19 +5,15 @@
 #include "access/sdk/account.hpp"
 #include "access/sdk/client.hpp"
 #include "base/hex.hpp"
-#include "client/requests/group_client.hpp"
 #include "client/requests/rpc_transport.hpp"
+#include "client/requests/sending.hpp"
 #include "codec/abi.hpp"
-#include "keys/device/device_key.hpp"
 #include "protocol/wasm_code.hpp"
 
 namespace hanse::client {
 namespace {
 
 using Json = nlohmann::json;
-
-constexpr std::uint64_t kGasLimit = 300'000'000;  // what FISCO BCOS clients send; a group may allow less
-constexpr BlockNumber kBlocksToLive = 500;
 
 std::string text_member(const Json& object, const char* key) {
   return object.is_object() && object.contains(key) && object[key].is_string() ? object[key].get<std::string>() : std::string();
@@ -26,19 +22,12 @@ std::int64_t number_member(const Json& object, const char* key, std::int64_t oth
   return object.is_object() && object.contains(key) && object[key].is_number_integer() ? object[key].get<std::int64_t>() : otherwise;
 }
 
-struct Attempt {
-  std::string nonce;
-  BlockNumber blocks_to_live = 0;
-  std::uint64_t gas_limit = 0;
-};
-
 class NativeGroupClient : public GroupClient {
  public:
   NativeGroupClient(RpcTransport rpc, std::string group) : rpc_(std::move(rpc)), group_(std::move(group)) {}
 
   Result<void> learn() {
     const auto info = TRY(ask("getGroupInfo", Json::array()));
-    chain_id_ = text_member(info, "chainID");
     const Json nodes = info.is_object() ? info.value("nodeList", Json::array()) : Json::array();
     suite_ = !nodes.empty() && number_member(nodes.front(), "type", 0) == 1 ? Suite::sm : Suite::standard;
     return {};
@@ -53,59 +42,27 @@ class NativeGroupClient : public GroupClient {
     return wasm_interface_of(code) == WasmInterface::stylus ? Suite::standard : suite_;
   }
 
-  // No method of this port returns the group's range of block limits, or a balance. So a rejected transaction is signed
-  // again with lower limits. All attempts have the same nonce, so at most one of them can run.
   Result<Outcome> send(const KeyPair& key, const Order& order) override {
-    const auto allowed = TRY(allowed_gas());
-    const std::uint64_t gas_max = std::min(allowed, order.gas_limit_max);
-    Attempt attempt{sdk::random_nonce(), kBlocksToLive, gas_max};
-    const std::uint64_t gas_min = intrinsic_gas({.to = order.to, .input = order.input});
-    for (;;) {
-      auto outcome = send_once(key, order, attempt);
-      if (outcome) return outcome;
-      const Code code = outcome.error().code;
-      if (code == Code::block_limit_failed && attempt.blocks_to_live > 1) attempt.blocks_to_live /= 4;
-      else if (code != Code::insufficient_funds) return outcome;
-      else if (attempt.gas_limit == gas_max) attempt.gas_limit = 0;  // with execution_v2: all that the sender can pay
-      else if (attempt.gas_limit == 0) attempt.gas_limit = gas_max / 2;
-      else if (attempt.gas_limit > gas_min) attempt.gas_limit = std::max(attempt.gas_limit / 2, gas_min);
-      else
-        return fail(
-            code, "insufficient funds: {} cannot pay for gas and value; fund it or choose another account with --from",
-            to_hex0x(address_of(suite_, key.public_key)));
-    }
-  }
-
-  Result<Outcome> send_once(const KeyPair& key, const Order& order, const Attempt& attempt) {
     const auto account = TRY(sdk::Account::from_key(suite_, key));
-    const auto head = TRY(ask("getBlockNumber", Json::array({""})));
-    const BlockNumber number = head.is_number_integer() ? head.get<BlockNumber>() : 0;
-    const auto signed_form = TRY(signed_with(key, [&] {
-      return sdk::sign_native(account, {.chain_id = chain_id_,
-                                        .group_id = group_,
-                                        .block_limit = number + attempt.blocks_to_live,
-                                        .to = order.to,
-                                        .value = order.value,
-                                        .input = order.input,
-                                        .gas_limit = attempt.gas_limit,
-                                        .abi = order.abi,
-                                        .nonce = attempt.nonce,
-                                        .path = order.path});
-    }));
-    const auto receipt = ask("sendTransaction", Json::array({"", to_hex0x(signed_form), false}));
-    if (!receipt && receipt.error().code == Code::timeout)
-      return fail(Code::timeout, "{}; run `hanse chain status DIR` to find the cause", receipt.error().text);
-    if (!receipt) return pass(receipt);
-    const std::int64_t status = number_member(*receipt, "status", -1);
-    const std::string message = text_member(*receipt, "message");
-    return Outcome{
-        .transaction_hash = text_member(*receipt, "transactionHash"),
-        .succeeded = status == 0,
-        .message = message.empty() ? fmt::format("status {}", status) : fmt::format("status {}: {}", status, message),
-        .block_number = number_member(*receipt, "blockNumber", 0),
-        .contract_address = text_member(*receipt, "contractAddress"),
-        .receipt = receipt->dump(),
-        .output = from_hex(text_member(*receipt, "output")).value_or(Bytes())};
+    const auto transport = [this](std::span<const outbox::Request> requests) {
+      std::vector<outbox::Response> responses;
+      for (const auto& [method, params] : requests) responses.push_back({rpc_.call(method, params)});
+      return responses;
+    };
+    auto outcome = send_through_outbox([&] { return outbox::connect_native(transport, group_); }, account.key, order);
+    if (!outcome && outcome.error().code == Code::insufficient_funds && order.tracking.id.empty())
+      return fail(Code::insufficient_funds,
+                  "insufficient funds: {} cannot pay for gas and value; fund it or choose another account with --from",
+                  to_hex0x(account.address));
+    if (!outcome) return outcome;
+    const Json receipt = Json::parse(outcome->receipt, nullptr, false);
+    const std::int64_t status = number_member(receipt, "status", -1);
+    const std::string message = text_member(receipt, "message");
+    outcome->message =
+        message.empty() ? fmt::format("status {}", status) : fmt::format("status {}: {}", status, message);
+    if (receipt.is_object()) outcome->contract_address = text_member(receipt, "contractAddress");
+    outcome->output = from_hex(text_member(receipt, "output")).value_or(Bytes());
+    return outcome;
   }
 
   Result<Bytes> call(const Order& order) override {
@@ -134,11 +91,6 @@ class NativeGroupClient : public GroupClient {
   Result<std::string> receipt(const std::string& hash) override { return text("getTransactionReceipt", Json::array({"", hash, false})); }
 
  private:
-  Result<std::uint64_t> allowed_gas() {
-    const auto setting = TRY(ask("getSystemConfigByKey", Json::array({"", "tx_gas_limit"})));
-    const auto limit = U256::from_decimal(text_member(setting, "value"));
-    return limit && *limit < U256(kGasLimit) ? limit->limbs[0] : kGasLimit;
-  }
   // `params` follow the group.
   Result<Json> ask(std::string_view method, Json params) {
     params.insert(params.begin(), group_);
@@ -155,7 +107,7 @@ class NativeGroupClient : public GroupClient {
   }
 
   RpcTransport rpc_;
-  std::string group_, chain_id_;
+  std::string group_;
   Suite suite_ = Suite::standard;
 };
 

@@ -72,12 +72,13 @@ Result<Balance> query_balance(const Profile& profile, const std::string& account
 }
 
 Result<Payment> send_payment(const Profile& profile, const std::string& to, const std::string& amount,
-                             const std::string& token) {
+                             const std::string& token, const std::string& id) {
   TRY(client::connect(profile.endpoint));  // It explains a wrong URL or port.
   const Address recipient = TRY(resolve_account(profile, to));
   const auto [contract, currency] = TRY(find_token(profile, token));
   const U256 value = TRY(token.empty() ? parse_coins(amount) : parse_tokens(amount, currency));
   client::ContractRequest request{profile.endpoint, profile.accounts, profile.from};
+  request.tracking.id = id;
   attach_names(request);
   if (token.empty()) {
     request.address = to_hex0x(recipient);
@@ -92,6 +93,11 @@ Result<Payment> send_payment(const Profile& profile, const std::string& to, cons
   client::Outcome outcome = TRY(client::contract_send(request));
   if (!token.empty() && outcome.output == Bytes(abi::kWordSize))
     return fail(Code::execution_failed, "the token rejected the transfer: transaction {} returned false",
+                outcome.transaction_hash);
+  // The node may no longer know what an earlier transaction returned, but a transfer always emits this event.
+  const std::string event = to_hex(keccak256(as_bytes("Transfer(address,address,uint256)")));
+  if (!token.empty() && outcome.is_repeat && outcome.output.empty() && !outcome.receipt.contains(event))
+    return fail(Code::execution_failed, "transaction {} was executed, but the node shows no Transfer event for it",
                 outcome.transaction_hash);
   return Payment{{recipient, value, currency}, std::move(outcome)};
 }

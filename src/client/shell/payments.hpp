@@ -22,9 +22,9 @@ struct Payment {
   client::Outcome outcome;
 };
 
-// Sends from the profile's account and waits for the block. Errors: bad_request, execution_failed (also if the token
-// returns false), and those of contract_send().
+// Sends from the profile's account and waits for the block. `id` may be empty. Errors: bad_request, execution_failed
+// (also if the token returns false), and those of contract_send().
 Result<Payment> send_payment(const Profile& profile, const std::string& to, const std::string& amount,
-                             const std::string& token);
+                             const std::string& token, const std::string& id);
 
 }  // namespace hanse::shell

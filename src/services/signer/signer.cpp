@@ -17,6 +17,8 @@
 #include "net/http/http_server.hpp"
 #include "net/tls/tls.hpp"
 #include "os/files.hpp"
+#include "services/signer/node_reader.hpp"
+#include "services/signer/payment_methods.hpp"
 
 namespace hanse::signer {
 namespace {
@@ -24,10 +26,13 @@ namespace {
 constexpr int kNotSigned = -32000;
 constexpr std::size_t kDeviceThreads = 16, kAtDevicesMax = 256;  // Further requests get status 503.
 constexpr std::chrono::milliseconds kDeviceCheckInterval{500};
+constexpr std::size_t kBatchCountMax = 1'000;
+constexpr std::uint32_t kNodeTimeoutMs = 5'000;
 
 // Any origin is allowed, because the token authenticates the caller.
-const std::vector<net::HttpField> kCrossOrigin{{"Access-Control-Allow-Origin", "*"},
-                                               {"Access-Control-Allow-Headers", "Authorization, Content-Type"}};
+const std::vector<net::HttpField> kCrossOrigin{
+    {"Access-Control-Allow-Origin", "*"},
+    {"Access-Control-Allow-Headers", "Authorization, Content-Type, Idempotency-Key"}};
 
 // Fees that the caller leaves out are zero. A gasPrice selects a transaction type that has one.
 Transaction read_fields(rpc::Params& params) {
@@ -64,36 +69,41 @@ Transaction read_native(rpc::Params& params) {
   return tx;
 }
 
-std::string log_line(const Caller& caller, const std::string& peer, const Transaction& tx,
-                     const Result<Bytes>& signed_bytes, Suite suite) {
+// `origin` is the caller's address, or a payment's ID.
+std::string log_line(const std::string& caller, const char* origin_key, const std::string& origin,
+                     const Transaction& tx, const Result<Bytes>& signed_bytes, Suite suite) {
   JsonWriter json;
   json.begin_object().key("time").text(utc_text(wall_clock_ms()));
-  json.key("caller").text(caller.name).key("peer").text(peer).key("from").hex(tx.sender).key("to");
+  json.key("caller").text(caller).key(origin_key).text(origin).key("from").hex(tx.sender).key("to");
   tx.to ? json.hex(*tx.to) : json.null();
   json.key("value")
       .text(tx.value.to_decimal())
       .key("selector")
       .hex(BytesView(tx.input).first(std::min<std::size_t>(4, tx.input.size())));
   if (!signed_bytes) json.key("refused").text(signed_bytes.error().text);
+  else if (tx.kind == TransactionKind::web3) json.key("hash").hex(keccak256(*signed_bytes));
   else if (const auto read = decode_transaction(suite, tx.kind, *signed_bytes)) json.key("hash").hex(read->hash);
   return json.end_object().take() + "\n";
 }
 
-}  // namespace
-
-Key key_of(const KeyPair& key) {
-  const auto sign =
-      [account = sdk::Account{key, address_of(key.suite, key.public_key)}](const Transaction& tx) -> Result<Bytes> {
-    if (tx.kind == TransactionKind::web3 && account.key.suite == Suite::sm)
-      return fail(Code::not_supported, "SM2 keys require hanse_signTransaction");
-    return signed_with(account.key, [&] {
-      if (tx.kind == TransactionKind::web3) return sign_web3_transaction(account.key, tx);
-      return sdk::sign_native(
-          account, {tx.chain_text, tx.group_text, tx.block_limit, tx.to, tx.value, tx.input, tx.gas_limit, tx.abi});
-    });
-  };
-  return {key.suite, sign, key.device};
+// The same request gets the same bytes, unless it is for a FISCO BCOS transaction.
+Result<Bytes> sign_for_caller(const KeyPair& key, Transaction tx) {
+  if (tx.kind == TransactionKind::web3 && key.suite == Suite::sm)
+    return fail(Code::not_supported, "SM2 keys require hanse_signTransaction");
+  if (tx.kind == TransactionKind::web3) return signed_with(key, [&] { return sign_web3_transaction(key, tx); });
+  return signed_with(key, [&] {
+    return sdk::sign_native({key, tx.sender}, {tx.chain_text, tx.group_text, tx.block_limit, tx.to, tx.value, tx.input,
+                                               tx.gas_limit, tx.abi});
+  });
 }
+
+std::string_view token_of(const net::HttpRequest& request) {
+  constexpr std::string_view kKeyPath = "/key/";
+  return request.target.starts_with(kKeyPath) ? std::string_view(request.target).substr(kKeyPath.size())
+                                              : request.bearer_token();
+}
+
+}  // namespace
 
 struct Signer::Impl {
   ~Impl() {
@@ -101,17 +111,29 @@ struct Signer::Impl {
     for (std::size_t count = at_devices; count != 0; count = at_devices) at_devices.wait(count);
     server.reset();
     io.stop();
+    senders.clear();
+    reader.reset();
     if (log >= 0) ::close(log);
   }
   void handle(net::HttpRequest request, net::HttpReply reply);
-  void serve(const Caller& caller, const net::HttpRequest& request, net::HttpReply reply) const;
+  void serve(const Caller& caller, const net::HttpRequest& request, net::HttpReply reply);
   void serve_on_device_thread(Caller caller, net::HttpRequest request, net::HttpReply reply);
   void check_devices();
   std::optional<Caller> caller_of(const net::HttpRequest& request);
+  void dispatch(const Caller& caller, const net::HttpRequest& request, std::string_view method, rpc::Params& params,
+                rpc::Reply reply);
   rpc::Outcome answer(const Caller& caller, const std::string& peer, std::string_view method,
                       rpc::Params& params) const;
+  Result<void> write_log(const std::string& lines) const;
+  void start_senders(const SignerConfig& config);
+  Result<Bytes> sign_draft(const outbox::Draft& draft);
+  std::vector<Result<Bytes>> sign_drafts(std::span<const outbox::Draft> drafts);
 
-  std::map<Address, Key> keys;
+  std::map<Address, KeyPair> keys;
+  Registry metrics;
+  TransactionKind sent_kind = TransactionKind::web3;
+  std::map<Address, Sender> senders;
+  std::optional<NodeReader> reader;
   std::mutex callers_mutex;
   std::vector<Caller> callers;
   int log = -1;
@@ -124,7 +146,7 @@ struct Signer::Impl {
 };
 
 std::optional<Caller> Signer::Impl::caller_of(const net::HttpRequest& request) {
-  const std::string_view token = request.bearer_token();
+  const std::string_view token = token_of(request);
   if (token.empty()) return std::nullopt;
   const std::lock_guard lock(callers_mutex);
   const auto found = std::ranges::find(callers, sha256(as_bytes(token)), &Caller::token_hash);
@@ -141,17 +163,86 @@ rpc::Outcome Signer::Impl::answer(const Caller& caller, const std::string& peer,
   }
   if (method != "eth_signTransaction" && method != "hanse_signTransaction")
     return rpc::refuse(rpc::kMethodNotFound,
-                       "unknown method; use eth_accounts, eth_signTransaction or hanse_signTransaction");
+                       reader
+                           ? "the signer does not serve this method"
+                           : "unknown method; use eth_accounts, eth_signTransaction or hanse_signTransaction, or add "
+                             "[sender] rpc to signer.ini");
   const Transaction tx = method.starts_with("eth") ? read_web3(params) : read_native(params);
   if (!params.ok()) return params.refusal();
   const auto allowed = check_rights(caller, tx);
-  const Result<Bytes> signed_bytes = allowed ? keys.at(tx.sender).sign(tx) : pass(allowed);
-  const std::string line =
-      log_line(caller, peer, tx, signed_bytes, allowed ? keys.at(tx.sender).suite : Suite::standard);
-  if (::write(log, line.data(), line.size()) != std::ssize(line) || ::fdatasync(log) != 0)
-    return rpc::refuse(kNotSigned, "signing is unavailable because signed.log cannot be written");
+  const Result<Bytes> signed_bytes = allowed ? sign_for_caller(keys.at(tx.sender), tx) : pass(allowed);
+  const Suite suite = allowed ? keys.at(tx.sender).suite : Suite::standard;
+  if (const auto logged = write_log(log_line(caller.name, "peer", peer, tx, signed_bytes, suite)); !logged)
+    return rpc::refuse(kNotSigned, logged.error().text);
   if (!signed_bytes) return rpc::refuse(kNotSigned, signed_bytes.error().text);
   return JsonWriter().hex(*signed_bytes).take();
+}
+
+Result<void> Signer::Impl::write_log(const std::string& lines) const {
+  if (::write(log, lines.data(), lines.size()) == std::ssize(lines) && ::fdatasync(log) == 0) return {};
+  return fail(Code::io, "signing is unavailable because signed.log cannot be written");
+}
+
+// The permissions are checked again, because they may have changed and the fee counts towards the limit.
+Result<Bytes> Signer::Impl::sign_draft(const outbox::Draft& draft) {
+  if (!draft.is_cancellation) {
+    const std::lock_guard lock(callers_mutex);
+    const auto caller = std::ranges::find(callers, draft.caller, &Caller::name);
+    if (caller == callers.end()) return fail(Code::bad_request, "caller {} has been removed", draft.caller);
+    if (const auto allowed = check_rights(*caller, draft.tx); !allowed)
+      return fail(Code::bad_request, "{}", allowed.error().text);
+  }
+  return outbox::sign_uniquely(keys.at(draft.tx.sender), draft.tx);
+}
+
+std::vector<Result<Bytes>> Signer::Impl::sign_drafts(std::span<const outbox::Draft> drafts) {
+  std::vector<Result<Bytes>> results;
+  std::string lines;
+  for (const outbox::Draft& draft : drafts) {
+    const Result<Bytes>& bytes = results.emplace_back(sign_draft(draft));
+    if (!bytes && bytes.error().code != Code::bad_request) break;
+    lines += log_line(draft.caller, draft.is_cancellation ? "cancels" : "payment", draft.id, draft.tx, bytes,
+                      keys.at(draft.tx.sender).suite);
+  }
+  if (const auto logged = write_log(lines); !logged) results.assign(1, pass(logged));
+  results.resize(drafts.size(), Result<Bytes>(results.back()));
+  return results;
+}
+
+void Signer::Impl::start_senders(const SignerConfig& config) {
+  const SenderConfig& sender = config.sender;
+  if (sender.nodes.empty()) return;
+  sent_kind = sender.group.empty() ? TransactionKind::web3 : TransactionKind::native;
+  reader.emplace(sender.nodes);
+  outbox::Options options{.directory = config.folder + "/outbox", .sign = std::bind_front(&Impl::sign_drafts, this)};
+  options.retention_days = sender.retention_days;
+  for (const net::ServerUrl& url : sender.nodes)
+    options.nodes.push_back(outbox::connector(url, sender.group, kNodeTimeoutMs));
+  for (const auto& [account, key] : keys) {
+    options.account = account;
+    senders.try_emplace(account, options, sender.queue_count_max, metrics);
+  }
+}
+
+void Signer::Impl::dispatch(const Caller& caller, const net::HttpRequest& request, std::string_view method,
+                            rpc::Params& params, rpc::Reply reply) {
+  if (reader && is_payment_method(method)) {
+    auto [account, read] = read_payment_request(caller, sent_kind, method, request.field("Idempotency-Key"), params);
+    if (!params.ok()) return reply(params.refusal());
+    read.reply = [kind = read.kind, reply = std::move(reply)](const Result<void>& result,
+                                                              const outbox::Payment& payment) mutable {
+      reply(render_payment(kind, result, payment));
+    };
+    senders.at(account).push(std::move(read));
+  } else if (reader && is_read_method(method)) {
+    if (!caller.may_read)
+      return reply(
+          rpc::refuse(kNotSigned, fmt::format("{} may not read; set `reads = true` in signer.ini", caller.name)));
+    const std::string given = params.all_as_json();
+    reader->forward({std::string(method), given.empty() ? "[]" : given}, std::move(reply));
+  } else {
+    reply(answer(caller, request.peer, method, params));
+  }
 }
 
 void Signer::Impl::check_devices() {
@@ -169,6 +260,8 @@ void Signer::Impl::handle(net::HttpRequest request, net::HttpReply reply) {
   if (request.method == "GET" && request.target == "/healthz")
     return reply({.status = failing_keys.empty() ? 200 : 503,
                   .body = fmt::format(R"({{"keys":{},"keys_in_trouble":{}}})", keys.size(), failing_keys.size())});
+  if (request.method == "GET" && request.target == "/metrics" && (request.is_from_loopback || caller_of(request)))
+    return reply({.content_type = "text/plain; version=0.0.4", .body = metrics.render()});
   if (request.method == "OPTIONS") return reply({.status = 204, .content_type = "", .fields = kCrossOrigin});
   auto caller = caller_of(request);
   if (!caller)
@@ -202,10 +295,9 @@ void Signer::Impl::serve_on_device_thread(Caller caller, net::HttpRequest reques
   });
 }
 
-void Signer::Impl::serve(const Caller& caller, const net::HttpRequest& request, net::HttpReply reply) const {
-  const rpc::JsonRpc rpc({}, [&](std::string_view method, rpc::Params& params, rpc::Reply done) {
-    done(answer(caller, request.peer, method, params));
-  });
+void Signer::Impl::serve(const Caller& caller, const net::HttpRequest& request, net::HttpReply reply) {
+  const rpc::JsonRpc rpc({.batch_count_max = kBatchCountMax},
+                         std::bind_front(&Impl::dispatch, this, std::cref(caller), std::cref(request)));
   rpc.handle(request.body, [reply = std::move(reply)](std::string body) mutable {
     reply({.fields = kCrossOrigin, .body = std::move(body)});
   });
@@ -214,7 +306,7 @@ void Signer::Impl::serve(const Caller& caller, const net::HttpRequest& request, 
 Signer::Signer(std::unique_ptr<Impl> impl) : impl_(std::move(impl)) {}
 Signer::~Signer() = default;
 
-Result<std::unique_ptr<Signer>> Signer::start(SignerConfig config, std::map<Address, Key> keys) {
+Result<std::unique_ptr<Signer>> Signer::start(SignerConfig config, std::map<Address, KeyPair> keys) {
   std::unique_ptr<Signer> signer(new Signer(std::make_unique<Impl>()));
   Impl& impl = *signer->impl_;
   impl.keys = std::move(keys);
@@ -233,6 +325,7 @@ Result<std::unique_ptr<Signer>> Signer::start(SignerConfig config, std::map<Addr
     impl.device_threads.emplace(kDeviceThreads);
     impl.io.at(0).post([&impl] { impl.check_devices(); });
   }
+  impl.start_senders(config);
   impl.server = TRY(net::HttpServer::start(impl.io, std::move(http), std::bind_front(&Impl::handle, &impl)));
   return signer;
 }

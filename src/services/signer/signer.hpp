@@ -4,11 +4,12 @@
 //   eth_accounts              the caller's accounts
 //   eth_signTransaction       [transaction], with nonce, gas and chainId: the signed bytes
 //   hanse_signTransaction     [transaction, chain, group, block limit, abi]: those of a FISCO BCOS transaction
-// GET /healthz needs no token, and returns 503 while a key's device is failing. Each signature, and each transaction
-// rejected for lack of permission, is durably logged as a JSON line in signed.log before the response is sent.
+// With nodes in its configuration, it also has the methods of payment_methods.hpp, and passes reads on to the nodes.
+// GET /metrics needs a token unless it comes over loopback. GET /healthz needs none, and returns 503 while a key's
+// device is failing. Each signature, and each transaction rejected for lack of permission, is durably logged as a JSON
+// line in signed.log before the response is sent.
 #pragma once
 
-#include <functional>
 #include <map>
 #include <memory>
 
@@ -16,18 +17,10 @@
 
 namespace hanse::signer {
 
-// Signs transactions of either kind for one account. It hides whether the private key is in memory or in a device.
-struct Key {
-  Suite suite = Suite::standard;
-  std::function<Result<Bytes>(const Transaction& tx)> sign;
-  std::shared_ptr<DeviceKey> device;  // If set, `sign` shares ownership and blocks on the device.
-};
-Key key_of(const KeyPair& key);
-
 class Signer {
  public:
   // Errors: io (the port, the log), bad_config (an account of a caller has no key), those of its certificate.
-  static Result<std::unique_ptr<Signer>> start(SignerConfig config, std::map<Address, Key> keys);
+  static Result<std::unique_ptr<Signer>> start(SignerConfig config, std::map<Address, KeyPair> keys);
   ~Signer();
 
   Result<void> set_callers(std::vector<Caller> callers);  // Thread-safe.

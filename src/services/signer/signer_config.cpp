@@ -8,6 +8,7 @@
 #include "base/config_list.hpp"
 #include "base/hex.hpp"
 #include "base/text_encoding.hpp"
+#include "net/client/credential_settings.hpp"
 #include "os/files.hpp"
 #include "protocol/checksum_address.hpp"
 
@@ -41,7 +42,21 @@ Result<Caller> read_caller(ConfigFile& file, const std::string& name) {
   const auto is_unlimited = TRY(file.flag_or(section, "unlimited", false));
   if (is_unlimited && (!receivers.empty() || !value_max->is_zero()))
     return std::unexpected(file.error_at(section, "unlimited", "cannot be combined with `to` or `value_max`"));
-  return Caller{name, *token_hash, std::move(accounts), std::move(receivers), *value_max, is_unlimited};
+  const auto may_read = TRY(file.flag_or(section, "reads", false));
+  return Caller{name, *token_hash, std::move(accounts), std::move(receivers), *value_max, is_unlimited, may_read};
+}
+
+Result<SenderConfig> read_sender(ConfigFile& file, const std::string& folder) {
+  SenderConfig sender{.group = file.text_or("sender", "group", "")};
+  const net::ClientCredentials credentials = net::read_credentials(file, "sender", folder);
+  for (const std::string& url : TRY(read_list(file, "sender", "rpc"))) {
+    sender.nodes.emplace_back(url, credentials);
+    if (const auto valid = net::check_server_url(sender.nodes.back()); !valid)
+      return std::unexpected(file.error_at("sender", "rpc", "is invalid: " + valid.error().text));
+  }
+  sender.retention_days = TRY(file.number_or("sender", "retention_days", sender.retention_days, 1, 36'500));
+  sender.queue_count_max = TRY(file.number_or("sender", "queue_count_max", sender.queue_count_max, 1, 1'000'000));
+  return sender;
 }
 
 std::string joined_addresses(const std::vector<Address>& addresses) {
@@ -70,6 +85,7 @@ Result<SignerConfig> parse_signer_config(std::string_view text, const std::strin
     if (!section.starts_with(kCallerPrefix)) continue;
     config.callers.push_back(TRY(read_caller(file, section.substr(kCallerPrefix.size()))));
   }
+  config.sender = TRY(read_sender(file, folder));
   TRY(file.check_all_read());
   return config;
 }
@@ -81,7 +97,8 @@ Result<SignerConfig> load_signer_config(const std::string& folder) {
 std::string section_of(const Caller& caller) {
   return fmt::format("\n[caller.{}]\ntoken_sha256 = {}\naccounts = {}\nto = {}\nvalue_max = {}\nunlimited = {}\n",
                      caller.name, to_hex(caller.token_hash), joined_addresses(caller.accounts),
-                     joined_addresses(caller.receivers), caller.value_max.to_decimal(), caller.is_unlimited);
+                     joined_addresses(caller.receivers), caller.value_max.to_decimal(), caller.is_unlimited) +
+         (caller.may_read ? "reads = true\n" : "");
 }
 
 Result<void> check_rights(const Caller& caller, const Transaction& tx) {

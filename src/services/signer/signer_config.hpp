@@ -1,11 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// Parses signer.ini: the listen address and each caller's permissions. Only the SHA-256 of a token is stored.
+// Parses signer.ini: the listen address, the nodes and each caller's permissions. Only the SHA-256 of a token is
+// stored.
 #pragma once
 
 #include <string>
 #include <vector>
 
+#include "net/client/server_url.hpp"
 #include "protocol/transaction.hpp"
 
 namespace hanse::signer {
@@ -19,6 +21,14 @@ struct Caller {
   // Removes the recipient and value limits, and allows FISCO BCOS transactions. Their hash concatenates fields without
   // lengths, so a caller who chooses the input can make one signature valid for another recipient and value.
   bool is_unlimited = false;
+  bool may_read = false;  // Its reads pass through to the nodes, with the signer's credentials.
+};
+
+struct SenderConfig {
+  std::vector<net::ServerUrl> nodes;  // If there are none, the signer only signs.
+  std::string group;                  // If it is set, the nodes' ports are FISCO BCOS ports.
+  std::uint64_t retention_days = 90;
+  std::size_t queue_count_max = 10'000;  // per account
 };
 
 struct SignerConfig {
@@ -27,6 +37,7 @@ struct SignerConfig {
   std::uint16_t port = 8700;
   std::string cert_file, key_file;  // Without TLS, only local clients are accepted.
   std::vector<Caller> callers;
+  SenderConfig sender;
 };
 
 std::string config_file_of(const std::string& folder);

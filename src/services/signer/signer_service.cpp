@@ -2,6 +2,8 @@
 // Copyright the Hanse authors
 #include "services/signer/signer_service.hpp"
 
+#include <unistd.h>
+
 #include <csignal>
 #include <filesystem>
 
@@ -13,6 +15,7 @@
 #include "keys/password.hpp"
 #include "net/address.hpp"
 #include "node/folder/paths.hpp"
+#include "os/directories.hpp"
 #include "os/files.hpp"
 #include "os/sd_notify.hpp"
 #include "server/lock/node_lock.hpp"
@@ -21,7 +24,7 @@
 namespace hanse::signer {
 namespace {
 
-using SignerKeys = std::map<Address, Key>;
+using SignerKeys = std::map<Address, KeyPair>;
 
 bool names_device(const std::string& path) { return is_device_reference(read_text_file(path).value_or("")); }
 
@@ -49,7 +52,7 @@ Result<SignerKeys> open_signer_keys(const std::string& folder, const std::string
   std::error_code failed;
   for (std::filesystem::directory_iterator one(folder + "/keys", failed), end; one != end; one.increment(failed)) {
     const auto key = TRY(open_signer_key(one->path(), password));
-    const auto [entry, is_new] = keys.emplace(address_of(key.suite, key.public_key), key_of(key));
+    const auto [entry, is_new] = keys.emplace(address_of(key.suite, key.public_key), key);
     if (!is_new && (key.device || entry->second.device))
       return fail(Code::bad_key, "{}/keys has two files for {}; remove the one that should not be used", folder,
                   to_hex0x(entry->first));
@@ -70,6 +73,14 @@ Result<std::vector<Address>> signer_addresses(const std::vector<std::string>& te
   all.reserve(texts.size());
   for (const std::string& text : texts) all.push_back(TRY(client::parse_address(text)));
   return all;
+}
+
+Result<KeyPair> key_in_environment(Suite suite) {
+  const char* const file = std::getenv("HANSE_PRIVATE_KEY_FILE");
+  const char* const hex = std::getenv("HANSE_PRIVATE_KEY");
+  if (file != nullptr && *file != '\0') return client::parse_key(TRY(read_text_file(file)), suite);
+  if (hex != nullptr && *hex != '\0') return client::parse_key(hex, suite);
+  return fail(Code::bad_key, "specify --from, or set HANSE_PRIVATE_KEY_FILE or HANSE_PRIVATE_KEY");
 }
 
 }  // namespace
@@ -105,7 +116,7 @@ Result<std::string> allow_caller(const SignerOptions& options) {
   if (text.contains("[caller." + options.caller + "]"))
     return fail(Code::in_use, "{} already has a caller {}; delete its section to replace it", file, options.caller);
   text += section_of({options.caller, sha256(as_bytes(token)), std::move(accounts), std::move(receivers), *value_max,
-                      options.is_unlimited});
+                      options.is_unlimited, options.may_read});
   TRY(parse_signer_config(text, options.folder));
   TRY(write_small_file(file, text, kSecretMode));
   return token;
@@ -129,6 +140,31 @@ Result<void> run_signer(const SignerOptions& options, const std::function<void(c
     if (const auto set = read ? service->set_callers(std::move(read->callers)) : pass(read); !set)
       notify("cannot reload the callers, keeping the current ones: " + set.error().text);
   }
+  return {};
+}
+
+Result<void> serve_application(const SignerOptions& options,
+                               const std::function<void(const RunningSigner&)>& on_ready) {
+  const Suite suite = TRY(client::connect(options.endpoint))->suite();
+  std::vector<KeyPair> given;
+  if (options.signs_as.empty()) given.push_back(TRY(key_in_environment(suite)));
+  for (const std::string& name : options.signs_as)
+    given.push_back(TRY(client::find_account(options.accounts, name, suite)));
+  const std::string token = random_token();
+  Caller caller{.name = "application", .token_hash = sha256(as_bytes(token)), .is_unlimited = true, .may_read = true};
+  SignerKeys keys;
+  for (const KeyPair& key : given) {
+    if (key.suite != suite) return fail(Code::bad_key, "the key and the group use different crypto suites");
+    keys.emplace(caller.accounts.emplace_back(address_of(suite, key.public_key)), key);
+  }
+  TRY(make_directories(options.folder));
+  std::signal(SIGPIPE, SIG_IGN);
+  SignerConfig config{.folder = options.folder, .port = 0, .callers = {caller}};
+  config.sender = {{client::server_of(options.endpoint)}, options.endpoint.group};
+  const auto service = TRY(Signer::start(std::move(config), std::move(keys)));
+  on_ready({fmt::format("http://127.0.0.1:{}/key/{}", service->port(), token), given.size(), 1, caller.accounts});
+  std::array<char, 256> ignored{};
+  while (::read(STDIN_FILENO, ignored.data(), ignored.size()) > 0) continue;
   return {};
 }
 

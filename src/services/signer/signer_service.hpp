@@ -8,6 +8,7 @@
 
 #include "base/notify.hpp"
 #include "client/requests/account_store.hpp"
+#include "client/requests/group_client.hpp"
 
 namespace hanse::signer {
 
@@ -22,7 +23,9 @@ struct SignerOptions {
   // These describe a caller and its rights.
   std::string caller, value_max = "0";
   std::vector<std::string> signs_as, receivers;
-  bool is_unlimited = false;
+  bool is_unlimited = false, may_read = false;
+
+  client::Endpoint endpoint;  // for serve_application()
 };
 
 struct SignerKeyFile {
@@ -36,9 +39,13 @@ Result<std::string> allow_caller(const SignerOptions& options);
 struct RunningSigner {
   std::string url;
   std::size_t key_count = 0, caller_count = 0;
+  std::vector<Address> accounts = {};
 };
 // Serves until SIGINT or SIGTERM. SIGHUP reloads the callers.
 Result<void> run_signer(const SignerOptions& options, const std::function<void(const RunningSigner&)>& on_ready,
                         const Notify& notify);
+// Serves one application, which may do anything with the accounts in `signs_as`, or else with the key in the
+// environment. The URL contains its token. It ends when standard input is closed.
+Result<void> serve_application(const SignerOptions& options, const std::function<void(const RunningSigner&)>& on_ready);
 
 }  // namespace hanse::signer

@@ -16,7 +16,7 @@ export const isSubmission = ({ method }) => method === 'eth_sendRawTransaction' 
 
 /**
  * Runs a command with its --rpc replaced by a relay.
- * @param {Fixture} cash @param {string[]} args @param {Interceptor} intercept
+ * @param {Pick<Fixture, 'home' | 'env'>} cash @param {string[]} args @param {Interceptor} intercept
  */
 export async function runThroughRelay(cash, args, intercept = request => request.forward()) {
   const url = args[args.indexOf('--rpc') + 1];

@@ -65,12 +65,13 @@ export async function surviveInterruptions(cash) {
   const statuses = () => cash.run('test1', 'balance').interrupted.map((/** @type {any} */ one) => one.status);
   const arrives = (/** @type {string} */ total) => until(`test3 has ${total}`, 30_000, () => cash.balance('test3') === total);
 
-  // The command is killed after the node has received the payment.
-  await runThroughRelay(cash, pay, async request => {
+  /** @type {import('./relay.mjs').Interceptor} */
+  const killAfterSubmission = async request => {
     const response = await request.forward();
     if (isSubmission(request)) request.kill();
     return response;
-  });
+  };
+  await runThroughRelay(cash, pay, killAfterSubmission);
   await arrives('1');
   assert.deepEqual(statuses(), ['executed']);
   for (let i = 0; i < 2; i++) expectFailure(cash, /transfer to 0x\w+ \(sent after block \d+\) was executed.*--acknowledge/, ...pay);
@@ -88,7 +89,7 @@ export async function surviveInterruptions(cash) {
   assert.match(lost.stderr, /may still be executed/);
   assert.deepEqual(statuses(), ['waiting']);
   const repeated = await runThroughRelay(cash, pay, async request => {
-    if (['eth_getTransactionCount', 'sendTransaction'].includes(request.method)) await deliver().then(() => arrives('3'));
+    if (isSubmission(request)) await deliver().then(() => arrives('3'));
     return request.forward();
   });
   assert.match(repeated.stderr, /was executed/);
@@ -103,10 +104,30 @@ export async function surviveInterruptions(cash) {
   assert.equal(rotated.status, 0, rotated.stderr);
   assert.match(rotated.stderr, /proving again/);
 
+  // Repeating a command with --acknowledge never acknowledges its own earlier attempt.
+  await runThroughRelay(cash, [...pay, '--acknowledge'], killAfterSubmission);
+  await arrives('5');
+  for (let i = 0; i < 2; i++) expectFailure(cash, /was executed.*a new --id/, ...pay, '--acknowledge');
+  const withId = [...pay, '--acknowledge', '--id', 'INV-1'];
+  await runThroughRelay(cash, withId, killAfterSubmission);
+  assert.equal(cash.json(...withId).transaction, cash.json(...withId).transaction);
+  expectFailure(cash, /already used for another payment/, ...cash.command('test1', 'transfer', 'test3', '2', '--id', 'INV-1'));
+
   // Commands for one account take turns.
   const parallel = await Promise.all([runThroughRelay(cash, pay), runThroughRelay(cash, pay)]);
   assert.deepEqual(parallel.map(({ status }) => status), [0, 0], parallel.map(({ stderr }) => stderr).join());
-  assert.deepEqual([cash.balance('test3'), cash.balance('test1'), statuses()], ['6', '44', []]);
+  assert.deepEqual([cash.balance('test3'), cash.balance('test1'), statuses()], ['8', '42', []]);
+
+  // Two devices do not take turns, so a payment may fail. Its exit status must tell.
+  const devices = ['a', 'b'].map(name => ({ home: cash.home, env: { ...cash.env, HOME: join(cash.home, name) } }));
+  let paid = 0;
+  for (let round = 0; round < 3; round++) {
+    const results = await Promise.all(devices.map(device => runThroughRelay(device, pay)));
+    for (const { stderr } of results) assert.doesNotMatch(stderr, /may (have been|still be) executed/);
+    paid += results.filter(({ status }) => status === 0).length;
+  }
+  assert(paid >= 3);
+  assert.equal(cash.balance('test3'), String(8 + paid));
 }
 
 /** A node reports the opposite of what happened to a payment of 1 from test1 to test3. @param {Fixture} cash */

@@ -37,6 +37,7 @@ groups = {}
 
 # Keys of every node's config.ini, as SECTION.KEY.
 [settings]
+limits.strict_nonces = yes
 # log.level = info
 )";
 

@@ -1,0 +1,89 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+// What the outbox needs from a node, over either client API. Every function blocks. Those that take a list return one
+// result per item, in order.
+#pragma once
+
+#include <expected>
+#include <functional>
+#include <memory>
+#include <span>
+
+#include "client/outbox/payment.hpp"
+#include "client/outbox/transport.hpp"
+#include "protocol/transaction.hpp"
+
+namespace hanse::outbox {
+
+// What a transaction must name in order to be valid in a group.
+struct Network {
+  TransactionKind kind = TransactionKind::web3;
+  Suite suite = Suite::standard;
+  std::uint64_t chain_id = 0;          // Ethereum
+  std::string chain_text, group_text;  // FISCO BCOS
+};
+
+struct ChainIdentity {
+  Hash chain;               // Equal on both APIs, so that they share their IDs.
+  Hash network;             // Differs wherever signed transactions are not interchangeable.
+  bool is_partial = false;  // The node lacks block 0, so other nodes of the chain may have another identity.
+};
+
+struct Status {
+  BlockNumber head = 0;
+  std::uint64_t nonce = 0, pending_nonce = 0;  // Ethereum: the account's, before and after the node's pool
+  U256 gas_price;                              // Ethereum
+};
+
+struct Receipt {
+  Hash transaction;
+  Address sender;
+  bool is_success = false;
+  BlockNumber block_number = 0;
+  std::optional<Address> contract;
+  std::string json;
+};
+
+enum class Verdict : std::uint8_t {
+  accepted,
+  unknown,   // The node may have the transaction, or may have had it.
+  deferred,  // The node has not taken it, but may later.
+  rejected,  // The node has not taken it, and will not.
+};
+
+struct Delivery {
+  Verdict verdict = Verdict::unknown;
+  Failure failure = {};
+  std::optional<Receipt> receipt = {};
+};
+
+struct Estimate {
+  Verdict verdict = Verdict::unknown;
+  Failure failure = {};
+  std::uint64_t gas = 0;  // Ethereum: what the call needs. FISCO BCOS: what the group allows.
+};
+
+class Node {
+ public:
+  virtual ~Node() = default;
+  virtual const Network& network() const = 0;
+  virtual Result<ChainIdentity> identify() = 0;
+  virtual Result<Status> status(const Address& account) = 0;
+  virtual Result<std::uint64_t> nonce_at(const Address& account, BlockNumber number) = 0;
+  virtual std::vector<Estimate> estimate(const Address& account, std::span<const Call> calls) = 0;
+  virtual std::vector<Delivery> send(std::span<const Bytes> transactions) = 0;
+  // Returns the receipts that it finds. A missing one proves nothing. A request for a single pooled transaction may
+  // wait a moment for its block.
+  virtual std::vector<Receipt> receipts(std::span<const Hash> transactions) = 0;
+  // Returns the hashes of all transactions in these blocks. Fails if the node lacks any of the blocks.
+  virtual Result<std::vector<Hash>> transactions_in(BlockNumber first, BlockNumber last) = 0;
+};
+
+using Connect = std::function<Result<std::unique_ptr<Node>>()>;
+
+Result<std::unique_ptr<Node>> connect_web3(Transport transport);
+Result<std::unique_ptr<Node>> connect_native(Transport transport, const std::string& group);
+// Uses the Web3 API if `group` is empty.
+Connect connector(const net::ServerUrl& url, const std::string& group, std::uint32_t timeout_ms);
+
+}  // namespace hanse::outbox

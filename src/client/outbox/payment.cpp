@@ -1,0 +1,51 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+#include "client/outbox/payment.hpp"
+
+#include <algorithm>
+
+#include "codec/json_writer.hpp"
+#include "codec/tars.hpp"
+#include "crypto/tokens.hpp"
+
+namespace hanse::outbox {
+
+Hash digest_of(const Call& call) {
+  return sha256(tars::encode(Call{.to = call.to, .value = call.value, .input = call.input, .path = call.path}));
+}
+
+Result<void> check_id(std::string_view id) {
+  constexpr std::size_t kIdSizeMax = 128;
+  const auto is_printable = [](char c) { return c >= ' ' && c <= '~'; };
+  if (!id.empty() && id.size() <= kIdSizeMax && std::ranges::all_of(id, is_printable)) return {};
+  return fail(Code::bad_request, "a payment ID must have 1 to {} printable ASCII characters", kIdSizeMax);
+}
+
+std::string random_id() { return "auto-" + random_token(12); }
+
+Result<Payment> decode_payment(BytesView stored) {
+  auto payment = tars::decode<Payment>(stored);
+  if (payment && payment->state <= State::cancelled && (!payment->slot || !payment->slot->attempts.empty()))
+    return payment;
+  return fail(Code::corrupt, "a stored payment is damaged");
+}
+
+std::string_view name_of(State state) {
+  constexpr std::array kNames{"pending", "succeeded", "reverted", "rejected", "cancelled"};
+  return kNames.at(std::to_underlying(state));
+}
+
+std::string to_json(const Payment& payment) {
+  JsonWriter json;
+  json.begin_object().key("id").text(payment.id).key("status").text(name_of(payment.state)).key("transactionHash");
+  payment.transaction ? json.hex(*payment.transaction) : json.null();
+  json.key("blockNumber");
+  payment.block_number > 0 ? json.quantity(static_cast<std::uint64_t>(payment.block_number)) : json.null();
+  json.key("contractAddress");
+  payment.contract ? json.hex(*payment.contract) : json.null();
+  json.key("reason");
+  payment.failure ? json.text(payment.failure->text) : json.null();
+  return json.end_object().take();
+}
+
+}  // namespace hanse::outbox

@@ -1,0 +1,142 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+#include "client/outbox/responses.hpp"
+
+#include <simdjson.h>
+
+#include "access/sdk/rejection.hpp"
+#include "base/hex.hpp"
+#include "codec/json_document.hpp"
+#include "protocol/ports/dropped_message.hpp"
+#include "protocol/status.hpp"
+
+namespace hanse::outbox {
+namespace {
+
+using simdjson::dom::element;
+
+// The element is valid until this thread parses another result.
+Result<element> parse_result(const Result<std::string>& json) {
+  thread_local simdjson::dom::parser parser;
+  if (!json) return pass(json);
+  element root;
+  if (parse_document(parser, *json).get(root) != simdjson::SUCCESS)
+    return fail(Code::bad_encoding, "the node's result is not JSON");
+  if (root.is_null()) return fail(Code::not_found, "the node does not have the requested data");
+  return root;
+}
+
+std::string_view text_at(const element& root, std::string_view path) {
+  std::string_view text;
+  return root.at_pointer(path).get(text) == simdjson::SUCCESS ? text : "";
+}
+
+Result<U256> amount_at(const element& root, std::string_view path) {
+  if (std::uint64_t number = 0; root.at_pointer(path).get(number) == simdjson::SUCCESS) return U256(number);
+  return U256::from_text(text_at(root, path));
+}
+
+Result<std::uint64_t> number_at(const element& root, std::string_view path) {
+  const U256 amount = TRY(amount_at(root, path));
+  if (amount > U256(INT64_MAX)) return fail(Code::bad_encoding, "the node returned a number that is out of range");
+  return amount.limbs[0];
+}
+
+struct KnownError {
+  std::string_view heading;  // Ethereum's errors share one code, so clients must match the start of geth's messages.
+  Verdict verdict;
+  Code code;
+};
+
+// A nonce that is in use is not listed, because the transaction that uses it may be this one.
+constexpr KnownError kKnownErrors[] = {
+    {"already known", Verdict::accepted, Code::already_in_pool},
+    {"already known", Verdict::accepted, Code::already_in_chain},
+    {"txpool is full", Verdict::deferred, Code::pool_full},
+    {"nonce too high", Verdict::deferred, Code::nonce_too_high},
+    {"access denied", Verdict::rejected, Code::refused},
+    {"insufficient funds", Verdict::rejected, Code::insufficient_funds},
+    {"exceeds block gas limit", Verdict::rejected, Code::gas_limit_too_high},
+    {"block limit", Verdict::rejected, Code::block_limit_failed},
+    {"transaction underpriced", Verdict::rejected, Code::underpriced},
+    {"sender not authorized", Verdict::rejected, Code::sender_frozen},
+    {"sender not an eoa", Verdict::rejected, Code::sender_is_contract},
+    {"malformed transaction", Verdict::rejected, Code::malformed},
+    {"oversized data", Verdict::rejected, Code::too_large},
+    {"invalid chain id", Verdict::rejected, Code::wrong_chain_id},
+    {"invalid sender", Verdict::rejected, Code::invalid_signature},
+    {"transaction value too large", Verdict::rejected, Code::value_too_long},
+    {"max initcode size exceeded", Verdict::rejected, Code::init_code_too_long},
+    {"intrinsic gas too low", Verdict::rejected, Code::intrinsic_gas_too_low},
+};
+
+}  // namespace
+
+bool has_member(const std::string& object, std::string_view name) {
+  const auto root = parse_result(object);
+  element member;
+  return root && (*root)[name].get(member) == simdjson::SUCCESS && !member.is_null();
+}
+
+Result<U256> read_amount(const Result<std::string>& json, std::string_view path) {
+  return amount_at(TRY(parse_result(json)), path);
+}
+
+Result<std::uint64_t> read_number(const Result<std::string>& json, std::string_view path) {
+  return number_at(TRY(parse_result(json)), path);
+}
+
+Result<std::string> read_text(const Result<std::string>& json, std::string_view path) {
+  const std::string_view text = text_at(TRY(parse_result(json)), path);
+  if (text.empty()) return fail(Code::bad_encoding, "the node's result lacks {}", path);
+  return std::string(text);
+}
+
+Result<Receipt> read_receipt(TransactionKind kind, const Result<std::string>& json) {
+  const element root = TRY(parse_result(json));
+  Receipt receipt{.json = *json};
+  receipt.transaction = TRY(fixed_from_hex<Hash::kSize>(text_at(root, "/transactionHash")));
+  receipt.sender = TRY(fixed_from_hex<Address::kSize>(text_at(root, "/from")));
+  const std::uint64_t status = TRY(number_at(root, "/status"));
+  receipt.is_success = status == (kind == TransactionKind::web3 ? 1 : 0);
+  receipt.block_number = static_cast<BlockNumber>(TRY(number_at(root, "/blockNumber")));
+  if (const auto contract = fixed_from_hex<Address::kSize>(text_at(root, "/contractAddress")))
+    receipt.contract = *contract;
+  return receipt;
+}
+
+Result<std::vector<Hash>> read_block_transactions(const Result<std::string>& json, BlockNumber number) {
+  const element root = TRY(parse_result(json));
+  simdjson::dom::array items;
+  if (number_at(root, "/number") != static_cast<std::uint64_t>(number) ||
+      root["transactions"].get(items) != simdjson::SUCCESS)
+    return fail(Code::bad_encoding, "the node did not return the transactions of block {}", number);
+  std::vector<Hash> hashes;
+  for (const element item : items) hashes.push_back(TRY(fixed_from_hex<Hash::kSize>(text_at(item, ""))));
+  return hashes;
+}
+
+Delivery classify_send_error(TransactionKind kind, const Response& response) {
+  constexpr std::int32_t kServerError = -32000;
+  const Error& error = response.result.error();
+  Delivery delivery{.failure = {error.code, error.text, response.error_data}};
+  const auto is = [&](const KnownError& known) {
+    if (kind == TransactionKind::web3) return error.rpc_code == kServerError && error.text.starts_with(known.heading);
+    return error.rpc_code == std::to_underlying(known.code) ||
+           (error.code == known.code && known.code != Code::refused);
+  };
+  // FISCO BCOS reports these with a receipt's status.
+  const auto is_status = [&](TransactionStatus status) { return error.rpc_code == number_of(status); };
+  // Earlier releases report a full pool if too many clients are waiting, although they accept the transaction.
+  if (error.text.contains(kDroppedFromPool) || error.text.contains("too many clients are waiting")) return delivery;
+  if (const auto* known = std::ranges::find_if(kKnownErrors, is); known != std::end(kKnownErrors))
+    return {known->verdict, {known->code, error.text, response.error_data}};
+  if (error.code == Code::rate_limited || sdk::retry_after(error)) delivery.verdict = Verdict::deferred;
+  if (sdk::is_access_error(error) || error.cause == Cause::unknown_method ||
+      is_status(TransactionStatus::account_frozen) || is_status(TransactionStatus::account_abolished) ||
+      is_status(TransactionStatus::out_of_gas))
+    delivery.verdict = Verdict::rejected;
+  return delivery;
+}
+
+}  // namespace hanse::outbox

@@ -1,0 +1,155 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+#include "client/outbox/store.hpp"
+
+#include <sqlite3.h>
+
+#include <filesystem>
+
+#include "codec/tars.hpp"
+#include "os/directories.hpp"
+#include "os/file_lock.hpp"
+#include "os/files.hpp"
+#include "os/poll_until.hpp"
+
+namespace hanse::outbox {
+namespace {
+
+constexpr std::int64_t kFormat = 1;
+constexpr std::chrono::milliseconds kLockTimeout{60'000};
+
+// Returns a lock, because SQLite does not wait for another process that is setting up the same file.
+Result<FileDescriptor> prepare_directory(const std::filesystem::path& file) {
+  const std::filesystem::path directory = file.parent_path();
+  TRY(make_directories(directory));
+  auto lock = FileDescriptor::open(file.string() + ".lock", O_RDWR | O_CREAT, kSecretMode);
+  if (!lock || !poll_until(kLockTimeout, [&] { return try_lock_file(lock) != LockStatus::busy; }))
+    return fail(Code::io, "cannot lock the outbox {}: {}", file.string(), std::generic_category().message(errno));
+  if (std::error_code error; std::filesystem::exists(file, error)) return lock;
+  TRY(write_small_file(file, "", kSecretMode));
+  for (const auto& parent : {directory.parent_path(), directory.parent_path().parent_path()})
+    if (!parent.empty()) TRY(sync_path(parent));
+  return lock;
+}
+
+Result<std::vector<Payment>> read_payments(sqlite::Statement& statement) {
+  std::vector<Payment> payments;
+  while (TRY(statement.step())) payments.push_back(TRY(decode_payment(as_bytes(statement.bytes(0)))));
+  return payments;
+}
+
+}  // namespace
+
+Result<std::unique_ptr<Store>> Store::open(const std::string& path, const Hash& network) {
+  const FileDescriptor lock = TRY(path.empty() ? Result<FileDescriptor>() : prepare_directory(path));
+  const auto make_error = [path](int status, std::string_view message) {
+    const bool is_damaged = status == SQLITE_CORRUPT || status == SQLITE_NOTADB;
+    return fail(is_damaged ? Code::corrupt : Code::io, "cannot use the outbox {}: {}", path, message);
+  };
+  auto store = std::make_unique<Store>();
+  store->network_ = network;
+  store->is_durable_ = !path.empty();
+  store->database_ = TRY(sqlite::Database::open(path.empty() ? ":memory:" : path, SQLITE_OPEN_READWRITE, make_error));
+  sqlite3_busy_timeout(store->database_.handle(), static_cast<int>(kLockTimeout.count()));
+  const std::int64_t format = TRY(store->query_number("PRAGMA user_version"));
+  if (format > kFormat) return fail(Code::newer_data, "the outbox {} was written by a later version of Hanse", path);
+  TRY(store->database_.run("PRAGMA journal_mode = WAL; PRAGMA synchronous = FULL"));
+  if (format == 0) TRY(store->create_tables());
+  store->find_ = TRY(store->database_.prepare("SELECT payment FROM payments WHERE id = ?"));
+  store->save_ = TRY(store->database_.prepare(
+      "INSERT INTO payments VALUES (?, ?, ?, ?, ?) ON CONFLICT (id) DO UPDATE SET network = excluded.network, "
+      "finished_ms = excluded.finished_ms, has_note = excluded.has_note, payment = excluded.payment"));
+  return store;
+}
+
+Result<void> Store::create_tables() {
+  return database_.run(fmt::format(R"(BEGIN IMMEDIATE;
+    CREATE TABLE payments (id TEXT PRIMARY KEY, network BLOB NOT NULL, finished_ms INTEGER, has_note INTEGER NOT NULL,
+                           payment BLOB NOT NULL);
+    CREATE INDEX by_finish ON payments (finished_ms);
+    CREATE INDEX with_notes ON payments (has_note) WHERE has_note = 1;
+    PRAGMA user_version = {};
+    COMMIT)",
+                                   kFormat));
+}
+
+Result<std::int64_t> Store::query_number(std::string_view sql) {
+  auto statement = TRY(database_.prepare(sql));
+  TRY(statement.step());
+  return statement.integer(0);
+}
+
+Result<void> Store::update(TimeMs now_ms, const std::function<Result<void>(OpenPayments&)>& change) {
+  TRY(database_.run("BEGIN IMMEDIATE"));
+  const auto counts = finished_counts_;
+  auto done = change_and_commit(now_ms, change);
+  if (done) return done;
+  loaded_version_.reset();
+  open_ = OpenPayments();
+  finished_counts_ = counts;
+  std::ignore = database_.run("ROLLBACK");  // SQLite may have rolled back already.
+  return done;
+}
+
+Result<void> Store::change_and_commit(TimeMs now_ms, const std::function<Result<void>(OpenPayments&)>& change) {
+  const std::int64_t version = TRY(query_number("PRAGMA data_version"));
+  if (version != loaded_version_) {
+    auto statement =
+        TRY(database_.prepare("SELECT payment FROM payments WHERE finished_ms IS NULL AND network = ? ORDER BY rowid"));
+    statement.bind_blob(as_text(network_));
+    open_ = OpenPayments(TRY(read_payments(statement)));
+    loaded_version_ = version;
+  }
+  TRY(change(open_));
+  TRY(open_.save_changes([&](const Payment& payment) {
+    if (!is_gap_filler(payment)) ++finished_counts_.at(std::to_underlying(payment.state));
+    return save(payment, now_ms);
+  }));
+  return database_.run("COMMIT");
+}
+
+Result<void> Store::save(const Payment& payment, TimeMs now_ms) {
+  const Bytes encoded = tars::encode(payment);
+  save_.bind_text(payment.id);
+  save_.bind_blob(as_text(network_));
+  payment.state == State::pending ? save_.bind_null() : save_.bind_integer(now_ms);
+  save_.bind_integer(payment.note.empty() ? 0 : 1);
+  save_.bind_blob(as_text(encoded));
+  const auto saved = save_.step();
+  save_.reset();
+  TRY(saved);
+  return {};
+}
+
+Result<std::optional<Payment>> Store::find(const std::string& id) {
+  find_.bind_text(id);
+  auto found = read_payments(find_);
+  find_.reset();
+  if (!found) return pass(found);
+  return found->empty() ? std::nullopt : std::optional(std::move(found->front()));
+}
+
+Result<std::vector<Payment>> Store::find_with_notes() {
+  auto statement = TRY(database_.prepare("SELECT payment FROM payments WHERE has_note = 1 ORDER BY rowid"));
+  return read_payments(statement);
+}
+
+Result<void> Store::remove_note(const std::string& id, TimeMs now_ms) {
+  return update(now_ms, [&](OpenPayments& /*open*/) -> Result<void> {
+    std::optional<Payment> payment = TRY(find(id));
+    if (!payment || payment->state == State::pending) return {};
+    payment->note.clear();
+    return save(*payment, now_ms);
+  });
+}
+
+Result<void> Store::prune(TimeMs before_ms) {
+  auto statement =
+      TRY(database_.prepare("DELETE FROM payments WHERE rowid IN "
+                            "(SELECT rowid FROM payments WHERE finished_ms < ? AND has_note = 0 LIMIT 2000)"));
+  statement.bind_integer(before_ms);
+  TRY(statement.step());
+  return {};
+}
+
+}  // namespace hanse::outbox

@@ -1,0 +1,114 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+#include "client/outbox/transport.hpp"
+
+#include <simdjson.h>
+
+#include <thread>
+
+#include "access/sdk/client.hpp"
+#include "access/sdk/jsonrpc_text.hpp"
+#include "codec/json_document.hpp"
+#include "codec/json_writer.hpp"
+
+namespace hanse::outbox {
+namespace {
+
+Response response_in(const sdk::JsonRpcClient& client, const simdjson::dom::element& object) {
+  simdjson::dom::element value;
+  if (object["error"].get(value) != simdjson::SUCCESS && object["result"].get(value) == simdjson::SUCCESS)
+    return {simdjson::minify(value)};
+  Response response{client.result_in(simdjson::minify(object))};
+  if (std::string_view text; object["error"]["message"].get(text) == simdjson::SUCCESS) response.error_message = text;
+  if (object["error"]["data"].get(value) == simdjson::SUCCESS) response.error_data = simdjson::minify(value);
+  return response;
+}
+
+Response send_single(sdk::JsonRpcClient& client, const Request& request) {
+  const auto body = client.post(sdk::request_text(request.method, request.params));
+  if (!body) return {body};
+  simdjson::dom::parser parser;
+  simdjson::dom::element root;
+  if (parse_document(parser, *body).get(root) != simdjson::SUCCESS) return {client.result_in(*body)};
+  return response_in(client, root);
+}
+
+class Batcher {
+ public:
+  Batcher(const net::ServerUrl& url, std::uint32_t timeout_ms) : client_(url, timeout_ms) {}
+
+  std::vector<Response> send(std::span<const Request> requests) {
+    std::vector<Response> responses;
+    while (responses.size() < requests.size()) {
+      const auto batch = next_batch(requests.subspan(responses.size()));
+      if (batch.size() == 1) responses.push_back(send_single(client_, batch.front()));
+      else if (const auto sent = send_batch(batch, responses); !sent) responses.resize(requests.size(), {pass(sent)});
+    }
+    return responses;
+  }
+
+ private:
+  std::span<const Request> next_batch(std::span<const Request> requests) const {
+    constexpr std::size_t kBatchBytesMax = 512U << 10;
+    std::size_t count = 1;
+    for (std::size_t bytes = requests.front().params.size(); count < std::min(requests.size(), count_max_); ++count) {
+      bytes += requests[count].params.size();
+      if (bytes > kBatchBytesMax) break;
+    }
+    return requests.first(count);
+  }
+
+  // Appends the responses. If the node rejects the batch as a whole, later batches are smaller.
+  Result<void> send_batch(std::span<const Request> batch, std::vector<Response>& responses) {
+    JsonWriter json;
+    json.begin_array();
+    for (std::uint64_t id = 0; id < batch.size(); ++id) {
+      json.begin_object().key("jsonrpc").text("2.0").key("id").number(id).key("method").text(batch[id].method);
+      json.key("params").raw(batch[id].params).end_object();
+    }
+    const std::string body = TRY(client_.post(json.end_array().take()));
+    simdjson::dom::array items;
+    if (parse_document(parser_, body).get(items) != simdjson::SUCCESS) {
+      count_max_ = batch.size() / 2;
+      return fail(Code::bad_encoding, "{} did not answer a batch of {} requests", client_.url(), batch.size());
+    }
+    const std::size_t first = responses.size();
+    responses.resize(first + batch.size(), {fail(Code::bad_encoding, "{} omitted a response", client_.url())});
+    for (const simdjson::dom::element item : items)
+      if (std::uint64_t id = 0; item["id"].get(id) == simdjson::SUCCESS && id < batch.size())
+        responses[first + id] = response_in(client_, item);
+    return {};
+  }
+
+  sdk::JsonRpcClient client_;
+  simdjson::dom::parser parser_;
+  std::size_t count_max_ = 1'000;
+};
+
+}  // namespace
+
+Transport batching_transport(const net::ServerUrl& url, std::uint32_t timeout_ms) {
+  // The copies of the transport share the connection.
+  return std::bind_front(&Batcher::send, std::make_shared<Batcher>(url, timeout_ms));
+}
+
+Transport parallel_transport(const net::ServerUrl& url, std::uint32_t timeout_ms) {
+  constexpr std::size_t kConnectionCountMax = 32;
+  // The copies of the transport share the connections.
+  return [=, clients = std::make_shared<std::vector<sdk::JsonRpcClient>>()](std::span<const Request> requests) {
+    const std::size_t count = std::min(requests.size(), kConnectionCountMax);
+    while (clients->size() < count) clients->emplace_back(url, timeout_ms);
+    std::vector<Response> responses(requests.size());
+    const auto send_share = [&](std::size_t share) {
+      for (std::size_t i = share; i < requests.size(); i += count)
+        responses[i] = send_single((*clients)[share], requests[i]);
+    };
+    std::vector<std::jthread> threads;
+    for (std::size_t share = 1; share < count; ++share) threads.emplace_back(send_share, share);
+    send_share(0);
+    threads.clear();
+    return responses;
+  };
+}
+
+}  // namespace hanse::outbox

@@ -1,0 +1,37 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+// Sends many JSON-RPC requests to one node at once. A transport serves one thread, and never repeats a request that the
+// node may have processed.
+#pragma once
+
+#include <functional>
+#include <span>
+#include <vector>
+
+#include "base/result.hpp"
+#include "net/client/server_url.hpp"
+
+namespace hanse::outbox {
+
+struct Request {
+  std::string method, params;  // The parameters are a JSON array.
+};
+
+struct Response {
+  Result<std::string> result;                       // As sdk::JsonRpcClient::call() returns it.
+  std::string error_message = {}, error_data = {};  // As the node sent them, if it did. The data is JSON.
+};
+
+// Returns one response per request, in order.
+using Transport = std::function<std::vector<Response>(std::span<const Request>)>;
+
+// For a Web3 port, which accepts batches.
+Transport batching_transport(const net::ServerUrl& url, std::uint32_t timeout_ms);
+// For a FISCO BCOS port, which does not. It uses several connections.
+Transport parallel_transport(const net::ServerUrl& url, std::uint32_t timeout_ms);
+
+inline Result<std::string> call_one(const Transport& transport, const Request& request) {
+  return transport({&request, 1}).front().result;
+}
+
+}  // namespace hanse::outbox

@@ -1,0 +1,184 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+#include "client/requests/sending.hpp"
+
+#include <unistd.h>
+
+#include <csignal>
+#include <filesystem>
+#include <thread>
+
+#include "access/sdk/client.hpp"
+#include "base/hex.hpp"
+#include "client/requests/account_store.hpp"
+#include "os/poll_until.hpp"
+
+namespace hanse::client {
+namespace {
+
+using Clock = std::chrono::steady_clock;
+using outbox::Outbox;
+using outbox::Payment;
+using outbox::State;
+
+constexpr std::chrono::seconds kFailingMax{5};
+
+// Prints a message if SIGINT or SIGTERM ends the process during the object's lifetime. There can be only one at a time.
+class InterruptNotice {
+ public:
+  explicit InterruptNotice(std::string text) {
+    message() = std::move(text);
+    for (const int signal : {SIGINT, SIGTERM}) replace_handler(signal, SIG_DFL, print_and_end);
+  }
+  ~InterruptNotice() {
+    for (const int signal : {SIGINT, SIGTERM}) replace_handler(signal, print_and_end, SIG_DFL);
+  }
+  InterruptNotice(const InterruptNotice&) = delete;
+  InterruptNotice& operator=(const InterruptNotice&) = delete;
+
+ private:
+  using Handler = void (*)(int);
+
+  static std::string& message() {
+    static std::string text;
+    return text;
+  }
+  static void replace_handler(int signal, Handler expected, Handler handler) {
+    struct sigaction action{};
+    if (::sigaction(signal, nullptr, &action) != 0 || action.sa_handler != expected) return;
+    action.sa_handler = handler;
+    ::sigaction(signal, &action, nullptr);
+  }
+  static void print_and_end(int signal) {
+    std::ignore = ::write(STDERR_FILENO, message().data(), message().size());
+    replace_handler(signal, print_and_end, SIG_DFL);
+    std::ignore = ::raise(signal);
+  }
+};
+
+std::string shell_word(const std::string& id) {
+  const auto is_plain = [](unsigned char c) { return std::isalnum(c) != 0 || std::string_view("-_.:/").contains(c); };
+  if (std::ranges::all_of(id, is_plain)) return id;
+  std::string word = "'";
+  for (const char c : id) word += c == '\'' ? std::string(R"('\'')") : std::string(1, c);
+  return word + "'";
+}
+
+std::string how_to_finish(const std::string& id) {
+  return fmt::format("Run `hanse outbox finish {0}` or `hanse outbox cancel {0}`, with the same --from and --rpc",
+                     shell_word(id));
+}
+
+std::unexpected<Error> unknown_outcome(const Payment& payment, const std::string& cause, bool is_durable) {
+  const std::string what = payment.transaction ? "Transaction " + to_hex0x(*payment.transaction) : "The payment";
+  return fail(Code::timeout, "the outcome is unknown: {}. {} may still be executed. {}", cause, what,
+              is_durable ? how_to_finish(payment.id) : "Run `hanse chain status DIR` to find the cause");
+}
+
+// With `gives_up_early`, the first failure withdraws a payment that no node has, and is returned as it is.
+Result<Payment> drive(Outbox& outbox, const std::string& id, bool gives_up_early) {
+  const bool is_durable = outbox.store().is_durable();
+  std::optional<InterruptNotice> notice;
+  if (is_durable)
+    notice.emplace(fmt::format("\ninterrupted: the payment may still be executed. {}.\n", how_to_finish(id)));
+  const auto deadline = Clock::now() + std::chrono::milliseconds(kDecidedWithinMs);
+  auto failing_since = Clock::time_point::max();
+  Payment payment{.id = id};
+  while (true) {
+    const auto advanced = outbox.advance(id);
+    const std::optional<Error> failure = advanced ? outbox.problem() : advanced.error();
+    if (failure && gives_up_early && outbox.withdraw(id).value_or(false)) return std::unexpected(*failure);
+    auto found = outbox.store().find(id);
+    if (!found) return unknown_outcome(payment, found.error().text, is_durable);
+    payment = found->value_or(payment);
+    if (payment.state != State::pending) return payment;
+    if (!advanced) return unknown_outcome(payment, advanced.error().text, is_durable);
+    failing_since = outbox.is_failing() ? std::min(failing_since, Clock::now()) : Clock::time_point::max();
+    if (Clock::now() >= deadline || Clock::now() - kFailingMax >= failing_since)
+      return unknown_outcome(payment, outbox.explain_wait(payment), is_durable);
+    if (!*advanced) std::this_thread::sleep_for(kDefaultPollInterval * (failure ? 10 : 1));
+  }
+}
+
+// A command without an ID or a note also works where its outbox cannot be stored, for example on a full disk.
+Result<std::pair<Outbox, outbox::Added>> store_payment(outbox::Options options, const Tracking& tracking,
+                                                       const Payment& payment) {
+  const auto store = [&]() -> Result<std::pair<Outbox, outbox::Added>> {
+    Outbox outbox = TRY(Outbox::open(options));
+    if (!tracking.id.empty()) TRY(outbox.check_can_keep_ids());
+    auto added = TRY(outbox.add({payment}));
+    return std::pair(std::move(outbox), TRY(std::move(added.front())));
+  };
+  auto stored = store();
+  if (stored || !tracking.id.empty() || !tracking.note.empty() || options.directory.empty()) return stored;
+  if (stored.error().code == Code::unreachable || stored.error().code == Code::timeout) return stored;
+  options.directory.clear();
+  return store();
+}
+
+Error error_of(const Payment& payment, bool names_id) {
+  const outbox::Failure failure = payment.failure.value_or(outbox::Failure{Code::refused, "the payment was cancelled"});
+  if (!names_id) return {failure.code, failure.text};
+  return {failure.code, fmt::format("{}; the ID {} will never be executed", failure.text, payment.id)};
+}
+
+}  // namespace
+
+std::string default_outbox_directory() {
+  return std::filesystem::path(default_account_folder()).replace_filename("outbox");
+}
+
+outbox::Connect connector_of(const Endpoint& endpoint) {
+  return outbox::connector(server_of(endpoint), endpoint.group, sdk::JsonRpcClient::kAnswerWithinMs);
+}
+
+// After a failure it signs nothing more, so that a wrong PIN is tried only once.
+outbox::Sign signer_of(const KeyPair& key) {
+  return [key](std::span<const outbox::Draft> drafts) {
+    std::vector<Result<Bytes>> results;
+    for (const outbox::Draft& draft : drafts)
+      results.push_back(results.empty() || results.back() ? outbox::sign_uniquely(key, draft.tx) : results.back());
+    return results;
+  };
+}
+
+Result<Outbox> open_outbox(const Endpoint& endpoint, const Address& account, const KeyPair* key) {
+  outbox::Options options{default_outbox_directory(), account, {connector_of(endpoint)}};
+  options.creates_file = key != nullptr;
+  if (key != nullptr) options.sign = signer_of(*key);
+  return Outbox::open(std::move(options));
+}
+
+Result<Payment> finish_payment(Outbox& outbox, const std::string& id) {
+  const std::optional<Payment> payment = TRY(outbox.store().find(id));
+  if (!payment) return fail(Code::not_found, "this account's outbox for this chain has no payment {}", id);
+  if (payment->state != State::pending) return *payment;
+  const auto pending = TRY(outbox.pending());
+  if (std::ranges::count(pending, id, &Payment::id) == 0 &&
+      TRY(outbox.store().find(id)).value_or(*payment).state == State::pending)
+    return fail(Code::not_found, "payment {} was sent through the other API; add or remove --group", id);
+  return drive(outbox, id, false);
+}
+
+Result<Outcome> send_through_outbox(const outbox::Connect& connect, const KeyPair& key, const Order& order) {
+  const Tracking& tracking = order.tracking;
+  const bool has_id = !tracking.id.empty();
+  if (has_id) TRY(outbox::check_id(tracking.id));
+  Payment request{.id = has_id ? tracking.id : outbox::random_id(), .note = tracking.note};
+  request.call = {order.to, order.value, order.input, order.abi, order.path};
+  if (order.gas_limit_max != UINT64_MAX) request.call.gas_limit = order.gas_limit_max;
+  request.digest = tracking.digest.value_or(outbox::digest_of(request.call));
+  auto [outbox, added] = TRY(store_payment(
+      {tracking.directory, address_of(key.suite, key.public_key), {connect}, signer_of(key)}, tracking, request));
+  const bool is_repeat = added.payment.state != State::pending;
+  const Payment payment = is_repeat ? added.payment : TRY(drive(outbox, request.id, !has_id));
+  if (payment.state > State::reverted || !payment.transaction) return std::unexpected(error_of(payment, has_id));
+  return Outcome{.transaction_hash = to_hex0x(*payment.transaction),
+                 .succeeded = payment.state == State::succeeded,
+                 .block_number = payment.block_number,
+                 .contract_address = payment.contract ? to_hex0x(*payment.contract) : "",
+                 .receipt = outbox.receipt(*payment.transaction).value_or("null"),
+                 .is_repeat = !added.is_new};
+}
+
+}  // namespace hanse::client

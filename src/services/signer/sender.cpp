@@ -1,0 +1,173 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+#include "services/signer/sender.hpp"
+
+#include "base/hex.hpp"
+
+namespace hanse::signer {
+namespace {
+
+using Clock = std::chrono::steady_clock;
+using Kind = SenderRequest::Kind;
+using outbox::Payment;
+using outbox::State;
+
+constexpr std::chrono::seconds kReplyWithin{30};
+constexpr std::chrono::milliseconds kPauseMin{10}, kPauseMax{500}, kIdlePause{10'000};
+constexpr std::size_t kQueueBytesMax = 64U << 20;
+
+std::size_t bytes_of(const Payment& payment) { return payment.call.input.size() + payment.call.abi.size(); }
+
+void raise_to(Counter& counter, std::uint64_t value) { counter.add(value - counter.value()); }
+
+}  // namespace
+
+Sender::Sender(outbox::Options options, std::size_t queue_count_max, Registry& metrics)
+    : options_(std::move(options)),
+      queue_count_max_(queue_count_max),
+      metrics_(metrics),
+      thread_(std::bind_front(&Sender::run, this)) {}
+
+Sender::~Sender() {
+  thread_.request_stop();
+  thread_.join();
+  waiting_.splice(waiting_.end(), arrived_);
+  reply_unknown(false, "the signer is stopping");
+}
+
+void Sender::push(SenderRequest request) {
+  std::unique_lock lock(mutex_);
+  // A full outbox must still answer queries and cancellations.
+  const bool is_full = request.kind == Kind::send ? load_count_ >= queue_count_max_ || load_bytes_ >= kQueueBytesMax
+                                                  : load_count_ >= 2 * queue_count_max_;
+  if (is_full) {
+    lock.unlock();
+    request.reply(fail(Code::refused, "the signer is busy: try again"), request.payment);
+    return;
+  }
+  ++load_count_;
+  load_bytes_ += bytes_of(request.payment);
+  arrived_.push_back({std::move(request), Clock::now() + kReplyWithin});
+  wakeup_.notify_one();
+}
+
+void Sender::run(const std::stop_token& stop) {
+  const Labels labels{{"account", to_hex0x(options_.account)}};
+  Gauge& pending = metrics_.gauge("hanse_signer_pending_payments", "Payments whose outcome is not known yet", labels);
+  Gauge& failing = metrics_.gauge("hanse_signer_sender_failing", "1 while a node, the key or the disk fails", labels);
+  std::chrono::milliseconds pause{};
+  while (!stop.stop_requested()) {
+    std::list<Waiting> arrived;
+    {
+      std::unique_lock lock(mutex_);
+      wakeup_.wait_for(lock, stop, pause, [this] { return !arrived_.empty(); });
+      arrived.swap(arrived_);
+    }
+    const auto progress = run_round(arrived);
+    const std::optional<Error> problem = !progress ? progress.error() : outbox_ ? outbox_->problem() : std::nullopt;
+    waiting_.splice(waiting_.end(), arrived);
+    reply_unknown(progress.has_value(), progress ? "" : progress.error().text);
+    if (problem) report(problem->text);
+    failing.set(!progress || (outbox_ && outbox_->is_failing()) ? 1 : 0);
+
+    const auto payments = outbox_ ? outbox_->store().open_payments().all() : std::span<const Payment>();
+    pending.set(static_cast<double>(payments.size()));
+    pause = progress.value_or(false) ? std::chrono::milliseconds() : std::clamp(2 * pause, kPauseMin, kPauseMax);
+    if (progress && payments.empty()) pause = kIdlePause;  // Another process may leave payments in the same directory.
+    const std::lock_guard lock(mutex_);
+    load_count_ = arrived_.size() + std::max(payments.size(), waiting_.size());
+    load_bytes_ = 0;
+    for (const Payment& payment : payments) load_bytes_ += bytes_of(payment);
+    for (const Waiting& one : arrived_) load_bytes_ += bytes_of(one.request.payment);
+  }
+}
+
+Result<bool> Sender::run_round(std::list<Waiting>& arrived) {
+  if (!outbox_) {
+    auto opened = TRY(outbox::Outbox::open(options_));
+    TRY(opened.check_can_keep_ids());
+    outbox_.emplace(std::move(opened));
+  }
+  TRY(store(arrived));
+  const auto progress = outbox_->advance();
+  TRY(reply_to_finished());
+
+  const std::string account = to_hex0x(options_.account);
+  for (const State state : {State::succeeded, State::reverted, State::rejected, State::cancelled})
+    raise_to(metrics_.counter("hanse_signer_payments_total", "Payments that have reached a final status",
+                              {{"account", account}, {"status", std::string(name_of(state))}}),
+             outbox_->store().finished_count(state));
+  Counter& displaced =
+      metrics_.counter("hanse_signer_displaced_total", "Transactions that expired, or whose nonce another writer used",
+                       {{"account", account}});
+  if (displaced.value() < outbox_->displaced_count())
+    report("a transaction expired, or another writer on this key used its nonce; its payment is signed again");
+  raise_to(displaced, outbox_->displaced_count());
+  return progress;
+}
+
+// Moves the requests that need an outcome to `waiting_`, and answers the others.
+Result<void> Sender::store(std::list<Waiting>& arrived) {
+  std::vector<Payment> payments;
+  for (Waiting& one : arrived) {
+    Payment& payment = one.request.payment;
+    // A cancellation reserves an unknown ID, because the payment's own request may still be on its way.
+    if (one.request.kind == Kind::cancel) payment.state = State::cancelled;
+    if (one.request.kind == Kind::get) continue;
+    payments.push_back(std::exchange(payment, {.id = payment.id, .caller = payment.caller}));
+  }
+  const auto results = TRY(outbox_->add(std::move(payments)));
+  for (auto result = results.begin(); !arrived.empty();) {
+    SenderRequest& request = arrived.front().request;
+    const Result<outbox::Added>* added = request.kind == Kind::get ? nullptr : &*result++;
+    const std::optional<Payment> known =
+        added != nullptr && *added ? (*added)->payment : TRY(outbox_->store().find(request.payment.id));
+    if (!known) {
+      request.reply(fail(Code::not_found, "there is no such payment"), request.payment);
+    } else if (request.kind == Kind::send && added != nullptr && !*added) {
+      request.reply(pass(*added), *known);
+    } else if (request.kind == Kind::get || known->state != State::pending) {
+      request.reply({}, *known);
+    } else if (request.kind == Kind::cancel && !request.may_cancel_any && known->caller != request.payment.caller) {
+      request.reply(fail(Code::refused, "the payment belongs to another caller"), *known);
+    } else {
+      if (request.kind == Kind::cancel) TRY(outbox_->cancel(known->id));
+      waiting_.splice(waiting_.end(), arrived, arrived.begin());
+      continue;
+    }
+    arrived.pop_front();
+  }
+  return {};
+}
+
+Result<void> Sender::reply_to_finished() {
+  for (auto one = waiting_.begin(); one != waiting_.end();) {
+    const std::string& id = one->request.payment.id;
+    const bool is_open = outbox_->store().open_payments().find(id) != nullptr;
+    const std::optional<Payment> payment = is_open ? std::nullopt : TRY(outbox_->store().find(id));
+    if (!payment || payment->state == State::pending) {
+      ++one;
+      continue;
+    }
+    one->request.reply({}, *payment);
+    one = waiting_.erase(one);
+  }
+  return {};
+}
+
+// The requests are in the order of their deadlines.
+void Sender::reply_unknown(bool only_overdue, const std::string& cause) {
+  for (; !waiting_.empty() && (!only_overdue || waiting_.front().deadline <= Clock::now()); waiting_.pop_front()) {
+    SenderRequest& request = waiting_.front().request;
+    Payment payment{.id = request.payment.id};
+    if (outbox_) payment = outbox_->store().find(payment.id).value_or(std::nullopt).value_or(payment);
+    const std::string why = cause.empty() && outbox_ ? outbox_->explain_wait(payment) : cause;
+    request.reply(fail(Code::timeout, "{}", why), payment);
+  }
+}
+
+void Sender::report(const std::string& problem) {
+  if (std::exchange(reported_, problem) != problem) fmt::print(stderr, "{}: {}\n", to_hex0x(options_.account), problem);
+}
+
+}  // namespace hanse::signer

@@ -1,0 +1,68 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+// Drives one account's outbox on its own thread. Requests are stored in batches, so that many share one disk sync.
+#pragma once
+
+#include <condition_variable>
+#include <list>
+#include <mutex>
+#include <thread>
+
+#include "base/metrics.hpp"
+#include "client/outbox/outbox.hpp"
+
+namespace hanse::signer {
+
+struct SenderRequest {
+  enum class Kind : std::uint8_t { send, get, cancel };
+  // Receives the final payment, or its current state after a `get`; or else an error. in_use: the ID has other content.
+  // not_found: a `get` of an unknown ID. refused: nothing was stored. timeout: the outcome is unknown.
+  using Reply = std::move_only_function<void(Result<void>, const outbox::Payment&)>;
+
+  Kind kind = Kind::send;
+  outbox::Payment payment;
+  bool may_cancel_any = false;  // Otherwise a caller can cancel only its own payments.
+  Reply reply;
+};
+
+class Sender {
+ public:
+  Sender(outbox::Options options, std::size_t queue_count_max, Registry& metrics);
+  // Replies to every request that it still has.
+  ~Sender();
+
+  // Thread-safe. If the queue is full, it replies immediately with `refused`.
+  void push(SenderRequest request);
+
+ private:
+  struct Waiting {
+    SenderRequest request;
+    std::chrono::steady_clock::time_point deadline;
+  };
+
+  void run(const std::stop_token& stop);
+  // Returns true if there was progress.
+  Result<bool> run_round(std::list<Waiting>& arrived);
+  Result<void> store(std::list<Waiting>& arrived);
+  Result<void> reply_to_finished();
+  void reply_unknown(bool only_overdue, const std::string& cause);
+  void report(const std::string& problem);
+
+  const outbox::Options options_;
+  const std::size_t queue_count_max_;
+  Registry& metrics_;
+
+  std::mutex mutex_;
+  std::condition_variable_any wakeup_;
+  std::list<Waiting> arrived_;
+  std::size_t load_count_ = 0, load_bytes_ = 0;  // of the queued requests and the pending payments
+
+  // Only the thread uses these.
+  std::optional<outbox::Outbox> outbox_;
+  std::list<Waiting> waiting_;
+  std::string reported_;
+
+  std::jthread thread_;
+};
+
+}  // namespace hanse::signer
