@@ -3,10 +3,11 @@
 // The market's parties and their transactions. In production, each bank and the supervisor run their own service.
 import { parseEther, type Contract } from 'ethers';
 import { Auditor, TokenState, Wallet, type Connection, type SecretKey, type SpendOptions } from '../lib/confidential/index.ts';
-import { confirm, connect, createSigner, deploy, issuer, provider, send, type Signer } from './chain.ts';
+import { connect, deploy, issuer, provider, send } from './chain.ts';
 import { registerWithConsole } from './console.ts';
 import { loadEncryptionKey, loadPrivateKey } from './keys.ts';
 import { openNoteStore } from './notes.ts';
+import { Signer } from './signer.ts';
 import './setup.ts';
 
 const OPENING_CENTS = 1_000_000_000n;
@@ -45,11 +46,12 @@ export async function openMarket(): Promise<Market> {
   await send(issuer, cash, 'setAuditor', ...await supervisor.proveAppointment(supervisorKey));
 
   async function admitBank(id: string, name: string): Promise<Bank> {
-    const signer = createSigner(await loadPrivateKey(`${id}-account`));
-    const key = await loadEncryptionKey(id, signer.privateKey);
+    const signingKey = await loadPrivateKey(`${id}-account`);
+    const signer = await Signer.open(`data/signers/${id}`, signingKey);
+    const key = await loadEncryptionKey(id, signingKey);
     const wallet = new Wallet(connect(connection.token, signer), signer.address, key, openNoteStore('data/pending'));
     await registerWithConsole(name, wallet.account);
-    await confirm(issuer.sendTransaction({ to: signer.address, value: parseEther('1') })); // for gas
+    await issuer.send({ to: signer.address, value: parseEther('1') }); // for gas
     await send(issuer, holders, 'setAdmitted', [signer.address], true);
     await send(issuer, bond, 'mint', signer.address, OPENING_BONDS, 'Opening balance');
     await send(issuer, cash, 'mint', signer.address, OPENING_CENTS, 'Opening balance');

@@ -6,6 +6,7 @@ import { createServer, type IncomingMessage, type Server } from 'node:http';
 import { ConfidentialError, type SpendOptions } from '../lib/confidential/index.ts';
 import { revertNameOf } from './chain.ts';
 import { cancel, offer, Rejection, settle, type Bank, type Market } from './market.ts';
+import { TransactionError } from './signer.ts';
 import { readView, type Viewer } from './views.ts';
 
 type Fields = Record<string, unknown>;
@@ -82,6 +83,13 @@ const json = (status: number, value: unknown): Reply =>
 function describeError(error: Error & { shortMessage?: string }): Reply {
   const revert = revertNameOf(error);
   if (revert) return json(409, { error: contractErrors[revert] ?? `The contract rejected the request: ${revert}.` });
+  if (error instanceof TransactionError) {
+    const { statusCode, message, transactionHash } = error;
+    if (statusCode !== 504) return json(statusCode === 422 ? 409 : statusCode, { error: message, transactionHash });
+    // The wallet's notes, not idempotency keys, make a repeated payment safe: each attempt has a different proof.
+    const subject = transactionHash ? `transaction ${transactionHash}` : 'the transaction';
+    return json(504, { error: `The outcome of ${subject} is unknown. Repeating the request does not pay twice.`, transactionHash });
+  }
   const isRejected = error instanceof Rejection || error instanceof ConfidentialError;
   return json(isRejected ? 409 : 500, { error: error.shortMessage ?? error.message });
 }
@@ -98,7 +106,7 @@ export function createMarketServer(market: Market): Server {
     if (action === 'view') return json(200, await readView(market, viewer as Viewer));
     if (request.method !== 'POST' || (viewer !== 'north' && viewer !== 'south')) return json(404, { error: 'Not found.' });
     const fields = await readFields(request);
-    // Actions run one at a time, so that a bank's transactions do not compete for a nonce.
+    // Actions run one at a time, so that no other action changes an allowance or a note that an action relies on.
     const run = (): Promise<unknown> => act(market, market.banks[viewer], action, fields);
     lastAction = lastAction.then(run, run);
     return json(200, await lastAction);

@@ -8,6 +8,8 @@ const findings = { only_in_file: 'Only in the statement', only_on_chain: 'Only o
 const amountHeadings = new Set(['Amount', 'Supplier holds', 'Bank holds', 'Face value', 'Price', 'Statement', 'Chain']);
 const main = document.querySelector('main');
 let renderedJson = '';
+/** @type {Map<string, string>} The keys of requests whose outcome is unknown. A repeated request reuses its key. */
+const openKeys = new Map();
 
 /** @param {string | undefined} amount */
 function euros(amount) {
@@ -113,19 +115,24 @@ function render(state) {
   }))));
 }
 
-/**
- * @param {string} name
- * @param {RequestInit} [options]
- */
-async function request(name, options) {
-  const response = await fetch(`/api/${name}`, options);
+/** @type {(action: string, body: string) => Promise<Response>} */
+async function post(action, body) {
+  const key = openKeys.get(action + body) ?? crypto.randomUUID();
+  openKeys.set(action + body, key);
+  const response = await fetch(`/api/${action}`, { method: 'POST', headers: { 'content-type': 'application/json', 'idempotency-key': key }, body });
+  if (response.status < 500) openKeys.delete(action + body);
+  return response;
+}
+
+/** @param {Response} response */
+async function readText(response) {
   if (!response.ok) throw new Error((await response.json()).error);
   return response.text();
 }
 
 async function refresh() {
   try {
-    const json = await request('state');
+    const json = await readText(await fetch('/api/state'));
     if (json !== renderedJson) render(JSON.parse(json));
     renderedJson = json;
     show('connection');
@@ -145,7 +152,7 @@ async function act(action, body, notice) {
   show('error');
   show('notice');
   try {
-    await request(action, { method: 'POST', headers: { 'content-type': 'application/json' }, body: JSON.stringify(body) });
+    await readText(await post(action, JSON.stringify(body)));
     if (notice) show('notice', notice);
   } catch (error) {
     show('error', error.message);

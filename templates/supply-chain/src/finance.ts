@@ -4,6 +4,7 @@
 import { stringToHex, zeroAddress } from 'viem';
 import type { Address, TransactionReceipt } from 'viem';
 import type { Chain, Party } from './chain.ts';
+import type { Operation } from './operations.ts';
 import type { Booking, Statements } from './statements.ts';
 import { secondsPerDay, toCents, toDay } from './units.ts';
 
@@ -31,60 +32,60 @@ export class Finance {
     await this.chain.send('supplier', 'Invoices', 'setApprovalForAll', [Market, true]);
   }
 
-  async submit(number: string, cents: bigint, days: number): Promise<void> {
+  async submit(operation: Operation, number: string, cents: bigint, days: number): Promise<void> {
     if (Buffer.byteLength(number) > 32) throw new Rejection('An invoice number can have at most 32 bytes.');
-    const dueTime = await this.chain.now() + days * secondsPerDay;
-    await this.chain.send('supplier', 'Invoices', 'submit', [this.chain.addresses.buyer, cents, dueTime, stringToHex(number, { size: 32 })]);
+    const dueTime = operation.time + days * secondsPerDay;
+    await operation.send('supplier', 'Invoices', 'submit', [this.chain.addresses.buyer, cents, dueTime, stringToHex(number, { size: 32 })]);
   }
 
-  async accept(invoice: number): Promise<void> {
-    await this.chain.send('buyer', 'Invoices', 'accept', [invoice]);
+  async accept(operation: Operation, invoice: number): Promise<void> {
+    await operation.send('buyer', 'Invoices', 'accept', [invoice]);
   }
 
-  async reject(invoice: number): Promise<void> {
-    await this.chain.send('buyer', 'Invoices', 'cancel', [invoice]);
+  async reject(operation: Operation, invoice: number): Promise<void> {
+    await operation.send('buyer', 'Invoices', 'cancel', [invoice]);
   }
 
   /** Offers part or all of a receivable to the bank, for one day. */
-  async offer(invoice: number, quantity: bigint, price: bigint): Promise<void> {
+  async offer(operation: Operation, invoice: number, quantity: bigint, price: bigint): Promise<void> {
     const { supplier, bank, Invoices, Deposit } = this.chain.addresses;
     const held = await this.chain.read<bigint>('Invoices', 'balanceOf', [supplier, invoice]);
     if (quantity > held) throw new Rejection('The supplier does not hold that much of the invoice.');
     if (price > quantity) throw new Rejection('The price cannot exceed the face value.');
-    const deadline = await this.chain.now() + secondsPerDay;
+    const deadline = operation.time + secondsPerDay;
     const terms = { buyer: bank, deadline, standard: erc1155, asset: Invoices, tokenId: invoice, quantity, cash: Deposit, price };
-    await this.chain.send('supplier', 'Market', 'offer', [terms]);
+    await operation.send('supplier', 'Market', 'offer', [terms]);
   }
 
   /** The bank pays the price and receives the receivable in one transaction. */
-  async buy(offer: number): Promise<void> {
+  async buy(operation: Operation, offer: number): Promise<void> {
     const { bank, Invoices, Deposit, Market } = this.chain.addresses;
     const { seller, terms } = await this.chain.read<Trade>('Market', 'getTrade', [offer]);
     // Any account can offer the bank any token.
     if (terms.asset.toLowerCase() !== Invoices || terms.cash.toLowerCase() !== Deposit) {
       throw new Rejection('There is no such offer for a receivable.');
     }
-    await this.chain.send('bank', 'Deposit', 'approve', [Market, terms.price]);
-    const receipt = await this.chain.send('bank', 'Market', 'settle', [offer]);
+    await operation.send('bank', 'Deposit', 'approve', [Market, terms.price], 'approval');
+    const receipt = await operation.send('bank', 'Market', 'settle', [offer]);
     await this.book(receipt, { description: 'Financing', payer: bank, payee: seller, cents: terms.price });
   }
 
-  async decline(offer: number): Promise<void> {
-    await this.chain.send('bank', 'Market', 'cancel', [offer]);
+  async decline(operation: Operation, offer: number): Promise<void> {
+    await operation.send('bank', 'Market', 'cancel', [offer]);
   }
 
-  async pay(invoice: number): Promise<void> {
+  async pay(operation: Operation, invoice: number): Promise<void> {
     const { buyer, Invoices } = this.chain.addresses;
     const { amount, debtor } = await this.chain.read<{ amount: bigint; debtor: Address }>('Invoices', 'getInvoice', [invoice]);
     if (debtor.toLowerCase() !== buyer) throw new Rejection('The buyer has no such invoice.');
-    await this.chain.send('buyer', 'Deposit', 'approve', [Invoices, amount]);
-    const receipt = await this.chain.send('buyer', 'Invoices', 'pay', [invoice]);
+    await operation.send('buyer', 'Deposit', 'approve', [Invoices, amount], 'approval');
+    const receipt = await operation.send('buyer', 'Invoices', 'pay', [invoice]);
     await this.book(receipt, { description: 'Invoice payment', payer: buyer, payee: Invoices, cents: amount });
   }
 
-  async redeem(invoice: number, holder: Party): Promise<void> {
+  async redeem(operation: Operation, invoice: number, holder: Party): Promise<void> {
     const { addresses } = this.chain;
-    const receipt = await this.chain.send(holder, 'Invoices', 'redeem', [invoice]);
+    const receipt = await operation.send(holder, 'Invoices', 'redeem', [invoice]);
     const { amount } = this.chain.event<{ amount: bigint }>(receipt, 'Invoices', 'Redeemed');
     await this.book(receipt, { description: 'Redemption', payer: addresses.Invoices, payee: addresses[holder], cents: amount });
   }
@@ -95,8 +96,8 @@ export class Finance {
     this.statements.book(toDay(await this.chain.now()), { description: 'Service fee', payer: buyer, payee: bank, cents });
   }
 
-  async payFee(cents: bigint): Promise<void> {
-    await this.chain.send('buyer', 'Deposit', 'transfer', [this.chain.addresses.bank, cents]);
+  async payFee(operation: Operation, cents: bigint): Promise<void> {
+    await operation.send('buyer', 'Deposit', 'transfer', [this.chain.addresses.bank, cents]);
   }
 
   private async book(receipt: TransactionReceipt, booking: Booking): Promise<void> {

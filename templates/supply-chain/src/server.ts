@@ -3,8 +3,10 @@
 // The HTTP server: the page, error responses, and the checks that keep other web sites from using the service's keys.
 import { readFile } from 'node:fs/promises';
 import Fastify, { type FastifyError, type FastifyInstance, type FastifyRequest } from 'fastify';
-import { BaseError, ContractFunctionRevertedError } from 'viem';
+import { BaseError } from 'viem';
+import { revertNameOf } from './chain.ts';
 import { Rejection } from './finance.ts';
+import { TransactionError } from './signer.ts';
 
 const files = [
   ['/', 'public/index.html', 'text/html'],
@@ -31,12 +33,11 @@ function isLocal({ headers: { host, origin }, socket: { localPort } }: FastifyRe
 }
 
 function describeError(error: FastifyError | BaseError): [status: number, message: string] {
-  if (error instanceof BaseError) {
-    const revert = error.walk(cause => cause instanceof ContractFunctionRevertedError) as ContractFunctionRevertedError | null;
-    const name = revert?.data?.errorName;
-    return name ? [409, contractErrors[name] ?? `The contract rejected the request: ${name}.`] : [502, error.shortMessage];
-  }
-  return [error.statusCode ?? (error instanceof Rejection ? 409 : 500), error.message];
+  const name = revertNameOf(error);
+  if (name) return [409, contractErrors[name] ?? `The contract rejected the request: ${name}.`];
+  if (error instanceof BaseError) return [502, error.shortMessage];
+  const isRejected = error instanceof Rejection || error.statusCode === 422;
+  return [isRejected ? 409 : error.statusCode ?? 500, error.message];
 }
 
 export function createServer(): FastifyInstance {
@@ -48,7 +49,8 @@ export function createServer(): FastifyInstance {
   });
   server.setErrorHandler<FastifyError>((error, _request, reply) => {
     const [status, message] = describeError(error);
-    return reply.code(status).send({ error: message });
+    const { idempotencyKey, transactionHash }: Partial<TransactionError> = error instanceof TransactionError ? error : {};
+    return reply.code(status).send({ error: message, idempotencyKey, transactionHash });
   });
   for (const [url, path, type] of files) {
     server.get(url, async (_request, reply) => reply.type(`${type}; charset=utf-8`).send(await readFile(path)));

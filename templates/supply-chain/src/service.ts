@@ -2,15 +2,16 @@
 // Copyright the Hanse authors
 // Connects the parts. Writes go to the chain, reads come from the export, and a timer closes each day.
 import { join } from 'node:path';
-import { isHex } from 'viem';
 import { createActions, type Fields } from './actions.ts';
 import { Chain } from './chain.ts';
 import { Exporter } from './exporter.ts';
 import { Finance } from './finance.ts';
+import { Operations } from './operations.ts';
 import { readOverview, type Overview } from './overview.ts';
 import { Queue } from './queue.ts';
 import { Reconciler, type Reconciliation } from './reconciler.ts';
 import { createServer } from './server.ts';
+import { KEY_HEADER, type KeyHeader } from './signer.ts';
 import { Statements } from './statements.ts';
 import { toDay } from './units.ts';
 
@@ -24,9 +25,9 @@ export interface Service {
 
 /** Deploys new contracts and serves the page on loopback. `directory` must be new or empty. Port 0 picks a free port. */
 export async function startService(directory: string, port = 0, dayCheckIntervalMs = 60_000): Promise<Service> {
-  const { HANSE_WEB3_URL: rpcUrl, HANSE_PRIVATE_KEY: bankKey } = process.env;
-  if (!rpcUrl || !isHex(bankKey)) throw new Error('Set HANSE_WEB3_URL and HANSE_PRIVATE_KEY, or run: npm start');
-  const chain = await Chain.deploy(rpcUrl, bankKey);
+  const { HANSE_WEB3_URL: rpcUrl } = process.env;
+  if (!rpcUrl) throw new Error('Set HANSE_WEB3_URL and HANSE_PRIVATE_KEY, or run: npm start');
+  const chain = await Chain.deploy(rpcUrl, join(directory, 'signers'));
   const statements = new Statements(join(directory, 'statements'));
   const reconciler = new Reconciler(directory, statements, toDay(Number((await chain.block()).timestamp)));
   const finance = new Finance(chain, statements);
@@ -38,13 +39,15 @@ export async function startService(directory: string, port = 0, dayCheckInterval
     await reconciler.closeDaysBefore(toDay(await chain.now()));
   }
 
-  // The queue keeps nonces in order, and keeps a reconciliation from running between a payment and its booking.
+  // The queue keeps other requests from running between an approval, its payment and the payment's booking.
   const queue = new Queue();
+  const operations = new Operations(chain);
   const server = createServer();
   const actions = createActions(finance, () => closeDays().then(() => reconciler.preview()));
   for (const [name, { body, run }] of Object.entries(actions)) {
-    server.post<{ Body: Fields }>(`/api/${name}`, { schema: { body } }, async (request, reply) => {
-      await queue.run(() => run(request.body));
+    server.post<{ Headers: KeyHeader; Body: Fields }>(`/api/${name}`, { schema: { headers: KEY_HEADER, body } }, async (request, reply) => {
+      const key = request.headers['idempotency-key'];
+      await queue.run(() => operations.run(key, [name, request.body], operation => run(request.body, operation)));
       return reply.code(204).send();
     });
   }

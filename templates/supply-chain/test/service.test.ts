@@ -10,8 +10,9 @@ import { join } from 'node:path';
 import { after, test } from 'node:test';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { createTestClient, http } from 'viem';
+import { revertNameOf } from '../src/chain.ts';
 import { startService, type State } from '../src/service.ts';
-import { secondsPerDay } from '../src/units.ts';
+import { secondsPerDay, toCents } from '../src/units.ts';
 
 const node = createTestClient({ mode: 'anvil', transport: http(process.env.HANSE_WEB3_URL) });
 let day = Math.floor(Date.now() / 1000 / secondsPerDay);
@@ -31,8 +32,9 @@ after(async () => {
   rmSync(directory, { recursive: true });
 });
 
-async function post(action: string, body: object) {
-  const response = await fetch(`${url}/api/${action}`, { method: 'POST', headers: { 'content-type': 'application/json' }, body: JSON.stringify(body) });
+async function post(action: string, body: object, key?: string) {
+  const headers = { 'content-type': 'application/json', ...(key && { 'idempotency-key': key }) };
+  const response = await fetch(`${url}/api/${action}`, { method: 'POST', headers, body: JSON.stringify(body) });
   if (!response.ok) throw new Error(`${response.status} ${await response.text()}`);
 }
 
@@ -79,8 +81,9 @@ test('each holder redeems its part of a paid invoice', async () => {
 });
 
 test('only the bank creates deposits and sets limits', async () => {
-  await assert.rejects(chain.send('buyer', 'Deposit', 'mint', [chain.addresses.buyer, 1]), /OwnableUnauthorizedAccount/);
-  await assert.rejects(chain.send('buyer', 'Invoices', 'setCreditLimit', [chain.addresses.buyer, 1]), /OwnableUnauthorizedAccount/);
+  const isUnauthorized = (error: unknown): boolean => revertNameOf(error) === 'OwnableUnauthorizedAccount';
+  await assert.rejects(chain.send('buyer', 'Deposit', 'mint', [chain.addresses.buyer, 1]), isUnauthorized);
+  await assert.rejects(chain.send('buyer', 'Invoices', 'setCreditLimit', [chain.addresses.buyer, 1]), isUnauthorized);
 });
 
 test('concurrent requests all succeed', async () => {
@@ -136,6 +139,13 @@ test('a transfer outside the service appears on the page and as a difference', a
   assert.equal((await state()).balances.supplier, '99400.00');
   const { lines } = await reconcile();
   assert.deepEqual(lines.map(line => [line.class, line.chain_amount]), [['only_on_chain', '0.05']]);
+});
+
+test('an Idempotency-Key pays once, and cannot be used for another request', async () => {
+  const before = toCents((await state()).balances.buyer);
+  await Promise.all([1, 2].map(() => post('pay-fee', { amount: '3' }, 'fee-1')));
+  await assert.rejects(post('pay-fee', { amount: '4' }, 'fee-1'), /409.*different request.*"transactionHash":"0x/);
+  assert.equal(toCents((await state()).balances.buyer), before - 300n);
 });
 
 test('an offer expires after a day', async () => {

@@ -10,12 +10,21 @@ interface Order {
 const form = document.querySelector('form')!;
 const status = document.querySelector('output')!;
 
-async function request<Result>(path: string, body?: object): Promise<Result> {
-  const post = { method: 'POST', headers: { 'Content-Type': 'application/json' }, body: JSON.stringify(body) };
-  const response = await fetch(path, body ? post : {});
+/** The keys of requests whose outcome is unknown. Repeating such a request reuses its key, so it takes effect once. */
+const openKeys = new Map<string, string>();
+
+async function readResult<Result>(response: Response): Promise<Result> {
   const result = await response.json();
   if (!response.ok) throw new Error(result.error);
   return result;
+}
+
+async function post(path: string, body: string): Promise<Response> {
+  const key = openKeys.get(path + body) ?? crypto.randomUUID();
+  openKeys.set(path + body, key);
+  const response = await fetch(path, { method: 'POST', headers: { 'Content-Type': 'application/json', 'Idempotency-Key': key }, body });
+  if (response.status < 500) openKeys.delete(path + body);
+  return response;
 }
 
 function showError(error: Error): void {
@@ -24,7 +33,7 @@ function showError(error: Error): void {
 
 async function send(path: string, body: object): Promise<void> {
   status.textContent = 'Sending…';
-  const { blockNumber } = await request<{ blockNumber: string }>(path, body);
+  const { blockNumber } = await readResult<{ blockNumber: string }>(await post(path, JSON.stringify(body)));
   status.textContent = `Recorded in block ${blockNumber}.`;
   await refresh();
 }
@@ -39,7 +48,7 @@ function createRow({ id, item, quantity, isDelivered }: Order): HTMLTableRowElem
 }
 
 async function refresh(): Promise<void> {
-  const { address, orders } = await request<{ address: string; orders: Order[] }>('/orders');
+  const { address, orders } = await readResult<{ address: string; orders: Order[] }>(await fetch('/orders'));
   document.querySelector('#address')!.textContent = address;
   document.querySelector('tbody')!.replaceChildren(...orders.map(createRow));
 }

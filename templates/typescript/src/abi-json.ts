@@ -1,13 +1,38 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
 // Maps Solidity values to JSON and back. Integers are decimal strings, because JSON numbers lose digits above 2^53.
-import type { AbiParameter } from 'viem';
+import { getAddress, isAddress, type AbiParameter, type Address } from 'viem';
 
 export type Fields = Record<string, unknown>;
 type Parameters = readonly AbiParameter[];
 
 const nameOf = (parameter: AbiParameter, index: number): string => parameter.name || `arg${index}`;
 const isInteger = ({ type }: AbiParameter): boolean => /^u?int\d*$/.test(type);
+
+export class InvalidInput extends Error {
+  readonly statusCode = 400;
+}
+
+/** Checks the EIP-55 checksum of an address that has both lower-case and upper-case letters. */
+export function parseAddress(text: string): Address {
+  if (isAddress(text) || /^0x[0-9A-F]{40}$/.test(text)) return getAddress(text);
+  throw new InvalidInput(`${text} is not an address with a valid checksum (EIP-55), and may be mistyped`);
+}
+
+/** Rejects what JSON.parse would hide: a repeated member, and a number such as 1.000. `json` must be valid JSON. */
+export function checkJsonText(json: string): void {
+  const objects: Set<string>[] = [];
+  for (const [token, quoted, colon] of json.matchAll(/("[^"\\]*(?:\\.[^"\\]*)*")(\s*:)?|[{}]|\d[.eE]/g)) {
+    if (token === '{') objects.push(new Set());
+    else if (token === '}') objects.pop();
+    else if (!quoted) throw new InvalidInput('a JSON number must be an integer without a decimal point or an exponent');
+    else if (colon) {
+      const [names, name] = [objects.at(-1)!, JSON.parse(quoted)];
+      if (names.has(name)) throw new InvalidInput(`the member ${quoted} is repeated`);
+      names.add(name);
+    }
+  }
+}
 
 function asArray(parameter: AbiParameter): { element: AbiParameter; length: string } | undefined {
   const match = parameter.type.match(/^(.*)\[(\d*)\]$/);
@@ -42,6 +67,7 @@ function fromJson(parameter: AbiParameter, value: unknown): unknown {
   const array = asArray(parameter);
   if (array) return (value as unknown[]).map(item => fromJson(array.element, item));
   if ('components' in parameter) return argumentsFromJson(parameter.components, value as Fields);
+  if (parameter.type === 'address') return parseAddress(value as string);
   return isInteger(parameter) ? BigInt(value as string) : value;
 }
 

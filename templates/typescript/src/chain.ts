@@ -1,48 +1,26 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// The connection to a node, and the account that signs this service's transactions.
-import { createPrivateKey } from 'node:crypto';
-import { readFileSync } from 'node:fs';
-import { createPublicClient, createWalletClient, defineChain, getAddress, http, publicActions } from 'viem';
-import type { Abi, Address, ContractConstructorArgs, Hash, Hex, TransactionReceipt } from 'viem';
-import { privateKeyToAccount } from 'viem/accounts';
+// Reads the chain with viem, and sends this service's transactions through the signer.
+import { randomUUID } from 'node:crypto';
+import { ContractFunctionRevertedError, createClient, encodeDeployData, encodeFunctionData } from 'viem';
+import { formatTransactionReceipt, getAddress, http, publicActions } from 'viem';
+import type { Abi, Address, ContractConstructorArgs, ContractFunctionArgs, ContractFunctionName, Hex } from 'viem';
+import type { RpcTransactionReceipt, TransactionReceipt } from 'viem';
 import { contracts } from '../generated/contracts.ts';
 import { registerWithConsole } from './console.ts';
+import { Signer, TransactionError, type SendOptions } from './signer.ts';
 
-const { HANSE_WEB3_URL, HANSE_RPC_TOKEN, HANSE_PRIVATE_KEY, HANSE_PRIVATE_KEY_FILE, HANSE_SUITE } = process.env;
+if (process.env.HANSE_SUITE === 'sm') throw new Error('viem does not support SM groups; use the java template');
 
-function readPrivateKey(): Hex {
-  const text = HANSE_PRIVATE_KEY_FILE ? readFileSync(HANSE_PRIVATE_KEY_FILE, 'utf8') : HANSE_PRIVATE_KEY;
-  if (text?.includes('-----BEGIN')) {
-    const { crv, d } = createPrivateKey(text).export({ format: 'jwk' });
-    if (crv === 'secp256k1' && d) return `0x${Buffer.from(d, 'base64url').toString('hex')}`;
-  }
-  const digits = text?.trim().match(/^(?:0x)?([0-9a-f]{64})$/i)?.[1];
-  if (!digits) throw new Error('HANSE_PRIVATE_KEY_FILE must name a UTF-8 file with a secp256k1 key in PEM or hex format');
-  return `0x${digits}`;
-}
+const signer = await Signer.open('data/signer');
 
-if (HANSE_SUITE === 'sm') throw new Error('viem cannot sign for an SM group; use the java template');
-if (!HANSE_WEB3_URL) throw new Error('set HANSE_WEB3_URL, or use `npm run dev` to start a development chain');
-
-const headers: Record<string, string> = HANSE_RPC_TOKEN ? { Authorization: `Bearer ${HANSE_RPC_TOKEN}` } : {};
-const transport = http(HANSE_WEB3_URL, { fetchOptions: { headers } });
-const chain = defineChain({
-  id: await createPublicClient({ transport }).getChainId(),
-  name: 'Hanse',
-  nativeCurrency: { name: 'Coin', symbol: 'COIN', decimals: 18 },
-  rpcUrls: { default: { http: [HANSE_WEB3_URL] } },
-});
-
-export const client = createWalletClient({
-  account: privateKeyToAccount(readPrivateKey()),
-  chain,
-  transport,
-  pollingInterval: 100,
+/** Only reads. viem would repeat a failed send without an idempotency key, so use `transact` and `deploy`. */
+export const client = createClient({
+  account: signer.address,
+  transport: http(signer.url, { methods: { exclude: ['eth_sendTransaction', 'wallet_sendTransaction'] } }),
   ccipRead: false, // Otherwise any contract could make this service request a URL of its choice.
 }).extend(publicActions);
 
-export class RevertedInBlock extends Error {}
 export class MissingLibrary extends Error {}
 
 export interface Deployable<A extends Abi = Abi> {
@@ -53,28 +31,46 @@ export interface Deployable<A extends Abi = Abi> {
   linkReferences: Record<string, Record<string, readonly { start: number }[]>>;
 }
 
-let lastSubmission: Promise<unknown> = Promise.resolve();
+/** `value` is the amount to send, in wei. */
+type Options = SendOptions & { value?: bigint };
+type Writing = 'nonpayable' | 'payable';
 
-/** Submits a transaction and waits for its block, which is final. Submissions are queued, so nonces never collide. */
-export async function transact(submit: () => Promise<Hash>): Promise<TransactionReceipt> {
-  const submission = lastSubmission.then(submit, submit);
-  lastSubmission = submission;
-  const receipt = await client.waitForTransactionReceipt({ hash: await submission, checkReplacement: false });
-  if (receipt.status === 'reverted') throw new RevertedInBlock(`transaction ${receipt.transactionHash} reverted`);
-  return receipt;
+export function describeRevert({ reason, data }: ContractFunctionRevertedError): string {
+  return reason ?? (data ? `${data.errorName}(${data.args?.join(', ') ?? ''})` : 'the contract reverted');
 }
 
-const libraryAddresses = new Map<string, Address>();
+async function send(abi: Abi, to: Address | undefined, data: Hex, options: Options): Promise<TransactionReceipt> {
+  try {
+    return formatTransactionReceipt(await signer.send<RpcTransactionReceipt>({ to, data, value: options.value }, options));
+  } catch (error) {
+    if (error instanceof TransactionError && error.revertData) {
+      error.message = describeRevert(new ContractFunctionRevertedError({ abi, data: error.revertData, functionName: '' }));
+    }
+    throw error;
+  }
+}
 
-/** Returns the bytecode with the addresses of its libraries, which it deploys when they are first needed. */
-async function link({ name, bytecode, linkReferences }: Deployable): Promise<Hex> {
-  let code: string = bytecode;
+/** Calls a function in a transaction, at most once per `options.key`, and waits until it is final. Throws if it reverts. */
+export async function transact<const A extends Abi, Name extends ContractFunctionName<A, Writing>>(
+  { abi, address }: { abi: A; address: Address },
+  functionName: Name,
+  args: ContractFunctionArgs<A, Writing, Name>,
+  options: Options = {},
+): Promise<TransactionReceipt> {
+  const data = encodeFunctionData<Abi, string>({ abi, functionName, args: args as unknown[] });
+  return send(abi, address, data, options);
+}
+
+/**
+ * Deploys the contract's libraries, and writes their addresses into `code`. Each library is a step of `key`, so a
+ * repeated deployment gets the same addresses and thus the same code, even after a restart.
+ */
+async function link({ name, linkReferences }: Deployable, code: string, key: string): Promise<Hex> {
   for (const [file, libraries] of Object.entries(linkReferences)) {
     for (const [library, places] of Object.entries(libraries)) {
       const artifact = Object.values<Deployable & { sourceName: string }>(contracts).find(one => one.name === library && one.sourceName === file);
       if (!artifact) throw new MissingLibrary(`${name} needs the library ${library}; add ${file} to the paths of \`hanse contract compile\``);
-      const address = libraryAddresses.get(library) ?? (await deploy(artifact));
-      libraryAddresses.set(library, address);
+      const address = await deploy(artifact, [], { key, step: library });
       for (const { start } of places) code = code.slice(0, 2 + 2 * start) + address.slice(2) + code.slice(42 + 2 * start);
     }
   }
@@ -82,14 +78,16 @@ async function link({ name, bytecode, linkReferences }: Deployable): Promise<Hex
 }
 
 /** Deploys a contract with its libraries, registers it with the console, and returns the receipt. */
-export async function deployForReceipt(contract: Deployable, args?: readonly unknown[], value?: bigint): Promise<TransactionReceipt> {
-  const bytecode = await link(contract);
-  const receipt = await transact(() => client.deployContract({ abi: contract.abi, bytecode, args, value }));
-  await registerWithConsole(contract.name, receipt.contractAddress!, contract.abi);
+export async function deployForReceipt(contract: Deployable, args?: readonly unknown[], options: Options = {}): Promise<TransactionReceipt> {
+  const { name, abi, bytecode } = contract;
+  const key = options.key ?? randomUUID();
+  const data = await link(contract, encodeDeployData({ abi, bytecode, args }), key);
+  const receipt = await send(abi, undefined, data, { ...options, key });
+  await registerWithConsole(name, receipt.contractAddress!, abi);
   return receipt;
 }
 
-/** Deploys a contract from generated/contracts.ts and returns its address. */
-export async function deploy<const A extends Abi>(contract: Deployable<A>, args?: ContractConstructorArgs<A>): Promise<Address> {
-  return getAddress((await deployForReceipt(contract, args as unknown[])).contractAddress!);
+/** Deploys a contract from generated/contracts.ts, at most once per `options.key`, and returns its address. */
+export async function deploy<const A extends Abi>(contract: Deployable<A>, args?: ContractConstructorArgs<A>, options?: Options): Promise<Address> {
+  return getAddress((await deployForReceipt(contract, args as unknown[], options)).contractAddress!);
 }

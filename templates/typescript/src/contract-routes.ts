@@ -4,9 +4,10 @@
 import type { FastifyInstance } from 'fastify';
 import { isAddressEqual, parseEventLogs, toEventSelector, toFunctionSignature } from 'viem';
 import type { Abi, AbiEvent, AbiFunction, Address, TransactionReceipt } from 'viem';
-import { argumentsFromJson, objectSchema, schemaOf, toJson, type Fields } from './abi-json.ts';
+import { argumentsFromJson, objectSchema, parseAddress, schemaOf, toJson, type Fields } from './abi-json.ts';
 import { client, deployForReceipt, transact, type Deployable } from './chain.ts';
 import { ERROR_RESPONSES } from './errors.ts';
+import { KEY_HEADER, type KeyHeader } from './signer.ts';
 
 export interface Artifact extends Deployable {
   notice: string;
@@ -14,7 +15,8 @@ export interface Artifact extends Deployable {
 }
 
 interface Request {
-  Params: { address: Address };
+  Params: { address: string };
+  Headers: KeyHeader;
   Querystring: { value?: string };
   Body: Fields;
 }
@@ -61,13 +63,14 @@ function addDeployment(app: FastifyInstance, name: string, artifact: Artifact): 
     tags: [name],
     operationId: `deploy${name}`,
     summary: `Deploys a new ${name} contract.`,
+    headers: KEY_HEADER,
     querystring: querySchema(constructor?.stateMutability),
     body: objectSchema(inputs),
     response: { 200: RECEIPT, ...ERROR_RESPONSES },
   };
-  app.post<Request>(`/api/${name}`, { schema }, async ({ body, query }) => {
+  app.post<Request>(`/api/${name}`, { schema }, async ({ body, query, headers }) => {
     const args = argumentsFromJson(inputs, body);
-    const receipt = await deployForReceipt(artifact, args, BigInt(query.value ?? 0));
+    const receipt = await deployForReceipt(artifact, args, { key: headers['idempotency-key'], value: BigInt(query.value ?? 0) });
     return describeReceipt(abi, receipt.contractAddress!, receipt);
   });
 }
@@ -82,18 +85,20 @@ function addFunction(app: FastifyInstance, name: string, { abi, methods }: Artif
     operationId: `${name}_${route}`,
     summary: methods[toFunctionSignature(method)]?.notice,
     params: objectSchema([{ name: 'address', type: 'address' }]),
+    ...(isReadOnly ? {} : { headers: KEY_HEADER }),
     querystring: querySchema(method.stateMutability),
     body: objectSchema(method.inputs),
     response: { 200: isReadOnly ? result : RECEIPT, ...ERROR_RESPONSES },
   };
   // Given the whole ABI, viem would choose among overloads by the values of the arguments.
   const narrowed: Abi = [method, ...abi.filter(one => one.type === 'error')];
-  app.post<Request>(`/api/${name}/:address/${route}`, { schema }, async ({ body, query, params: { address } }, reply) => {
+  app.post<Request>(`/api/${name}/:address/${route}`, { schema }, async ({ body, query, headers, params }, reply) => {
+    const address = parseAddress(params.address);
+    const call = { abi: narrowed, address, functionName: method.name, args: argumentsFromJson(method.inputs, body) };
     // A transaction to an address without code would succeed and do nothing.
     if (!(await client.getCode({ address }))) return reply.code(404).send({ error: `there is no contract at ${address}` });
-    const call = { abi: narrowed, address, functionName: method.name, args: argumentsFromJson(method.inputs, body) };
     if (isReadOnly) return { result: toJson(output, (await client.readContract(call)) ?? []) };
-    const receipt = await transact(() => client.writeContract({ ...call, value: BigInt(query.value ?? 0) }));
+    const receipt = await transact(call, method.name, call.args, { key: headers['idempotency-key'], value: BigInt(query.value ?? 0) });
     return describeReceipt(abi, address, receipt);
   });
 }

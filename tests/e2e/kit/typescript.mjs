@@ -30,7 +30,12 @@ contract Priced { function fee(uint256 amount) external pure returns (uint256) {
 
 async function useLinkedContract(url, consoleUrl) {
   const json = async (target, body) => JSON.parse((await post(target, JSON.stringify(body), 60_000)).text);
-  const { address } = await json(`${url}/api/Priced`, {});
+  const deploy = async () => {
+    const headers = { 'Content-Type': 'application/json', 'Idempotency-Key': 'priced-1' };
+    return (await fetch(`${url}/api/Priced`, { method: 'POST', headers, body: '{}' })).json();
+  };
+  const { address } = await deploy();
+  assert.equal((await deploy()).address, address, 'a repeated deployment links the same library');
   assert.deepEqual(await json(`${url}/api/Priced/${address}/fee`, { amount: '700' }), { result: '7' });
   assert.match((await json(`${consoleUrl}/api/v1/contract`, { address })).abi, /"fee"/);
 }

@@ -8,6 +8,8 @@ import { createInterface } from "node:readline";
 
 const MAX = String(2n ** 256n - 1n);
 const MIN = String(-(2n ** 255n));
+// One address, with the checksums of Keccak-256 and SM3.
+const CHECKSUMMED = ["0x70997970C51812dc3A010C7d01b50e0d17dc79C8", "0x70997970c51812DC3A010c7D01b50E0D17DC79C8"];
 const drawing = {
   title: '合同 <b>"0x12"</b>',
   points: [{ x: "-128", y: "1099511627775" }, { x: "127", y: "0" }],
@@ -43,6 +45,7 @@ async function checkResults(contract, address) {
     ["values", { arg0: MAX }, MIN],
     ["echo", { drawing }, drawing],
     ["echo", { drawing: empty }, empty],
+    ...CHECKSUMMED.map((owner) => ["echo", { drawing: { ...empty, owner } }, { ...empty, owner: owner.toLowerCase() }]),
     ["pair", {}, { point: { x: "-1", y: "2" }, arg1: true }],
     ["width_uint8", { arg0: 255 }, "narrow"],
     ["width_uint256", { arg0: "256" }, "wide"],
@@ -71,6 +74,7 @@ async function checkErrors(api, contract) {
     [`${contract}/echo`, { drawing: { ...drawing, colour: "0x00" } }, 400, /colour must have 3 bytes/],
     [`${contract}/echo`, { drawing: { ...drawing, grid: [["1"]] } }, 400, /grid\[0\] must have 2 elements/],
     [`${contract}/echo`, { drawing: { ...drawing, flags: ["false"] } }, 400, /true or false/],
+    [`${contract}/echo`, { drawing: { ...drawing, owner: `${CHECKSUMMED[0].slice(0, -1)}3` } }, 400, /owner .*checksum/],
     [`${api}/Shapes/0x12/label`, {}, 400, /40 hex digits/],
     [`${api}/Shapes/${drawing.owner}/store`, { key: "1", value: "1" }, 404, /no contract/],
     [`${api}/Shapes/0x${"0".repeat(40)}/store`, { key: "1", value: "1" }, 404, /no contract/],
@@ -79,6 +83,7 @@ async function checkErrors(api, contract) {
   ]) {
     assert.match((await post(url, body, status)).error, message);
   }
+  assert.match((await post(`${contract}/store`, { key: "0", value: "1" }, 422)).transactionHash, /^0x[0-9a-f]{64}$/);
 }
 
 async function check(origin) {

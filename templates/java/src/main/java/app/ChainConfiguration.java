@@ -14,13 +14,22 @@ import org.fisco.bcos.sdk.v3.crypto.keypair.CryptoKeyPair;
 import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
+import org.springframework.context.annotation.Lazy;
 
 /** Provides the SDK client and the signing account. Inject both to use a typed wrapper. */
 @Configuration
 public class ChainConfiguration {
     /** The settings are described in application.properties. */
     @ConfigurationProperties("hanse")
-    record Settings(URI rpcUrl, String group, String certificates, boolean tlcp, String keyFile, String privateKey) {}
+    public record Settings(
+            URI rpcUrl,
+            String group,
+            String certificates,
+            boolean tlcp,
+            String keyFile,
+            String privateKey,
+            String signerUrl,
+            String signerDirectory) {}
 
     @Bean(destroyMethod = "stop")
     Client client(Settings settings) throws ConfigException {
@@ -41,7 +50,9 @@ public class ChainConfiguration {
         return Client.build(settings.group(), new ConfigOption(config));
     }
 
+    /** Only typed wrappers need the key, so a service that uses hanse.signer-url can start without one. */
     @Bean
+    @Lazy
     CryptoKeyPair account(Client client, Settings settings) throws ConfigException {
         CryptoSuite suite = client.getCryptoSuite();
         if (!settings.keyFile().isEmpty()) {

@@ -5,19 +5,27 @@ package app;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import app.contracts.Counter;
+import com.fasterxml.jackson.databind.JsonNode;
 import java.math.BigInteger;
+import java.util.Map;
+import java.util.UUID;
 import org.fisco.bcos.sdk.v3.client.Client;
 import org.fisco.bcos.sdk.v3.crypto.keypair.CryptoKeyPair;
 import org.fisco.bcos.sdk.v3.model.TransactionReceiptStatus;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.test.context.SpringBootTest;
+import org.springframework.boot.test.web.client.TestRestTemplate;
+import org.springframework.http.HttpStatus;
+import org.springframework.http.RequestEntity;
+import org.springframework.http.ResponseEntity;
 
-/** Uses the wrapper generated from contracts/Counter.sol against a running chain. */
+/** Uses contracts/Counter.sol, through its generated wrapper and the REST API, against a running chain. */
 @SpringBootTest(webEnvironment = SpringBootTest.WebEnvironment.RANDOM_PORT)
 class CounterTest {
     @Autowired Client client;
     @Autowired CryptoKeyPair account;
+    @Autowired TestRestTemplate http;
 
     @Test
     void increasesTheCountAndEmitsAnEvent() throws Exception {
@@ -38,5 +46,36 @@ class CounterTest {
 
         assertThat(receipt.getStatus()).isEqualTo(TransactionReceiptStatus.RevertInstruction.getCode());
         assertThat(counter.count()).isZero();
+    }
+
+    @Test
+    void anIdempotencyKeyIncreasesOnceAndCannotBeReused() throws Exception {
+        Counter counter = Counter.deploy(client, account, BigInteger.TEN);
+        String key = UUID.randomUUID().toString();
+
+        var first = increase(counter.getContractAddress(), "2", key);
+        var repeated = increase(counter.getContractAddress(), "2", key);
+        var other = increase(counter.getContractAddress(), "3", key);
+
+        assertThat(first.getStatusCode()).isEqualTo(HttpStatus.OK);
+        assertThat(repeated.getBody()).isEqualTo(first.getBody());
+        assertThat(other.getStatusCode()).isEqualTo(HttpStatus.CONFLICT);
+        assertThat(other.getBody().get("transactionHash")).isEqualTo(first.getBody().get("transactionHash"));
+        assertThat(counter.count()).isEqualTo(2);
+    }
+
+    @Test
+    void rejectsAnAddressWithAWrongChecksum() {
+        var response = increase("0x70997970C51812dc3A010C7d01b50e0d17dc79C3", "1", UUID.randomUUID().toString());
+
+        assertThat(response.getStatusCode()).isEqualTo(HttpStatus.BAD_REQUEST);
+    }
+
+    private ResponseEntity<JsonNode> increase(String address, String amount, String key) {
+        var request = RequestEntity.post("/api/Counter/" + address + "/increase")
+                .header("Content-Type", "application/json")
+                .header("Idempotency-Key", key)
+                .body(Map.of("amount", amount));
+        return http.exchange(request, JsonNode.class);
     }
 }

@@ -10,39 +10,38 @@ import jakarta.servlet.http.HttpServletRequest;
 import java.nio.ByteBuffer;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.UUID;
 import org.fisco.bcos.sdk.v3.client.Client;
-import org.fisco.bcos.sdk.v3.client.protocol.model.TransactionAttribute;
-import org.fisco.bcos.sdk.v3.crypto.keypair.CryptoKeyPair;
+import org.fisco.bcos.sdk.v3.client.protocol.request.Transaction;
 import org.fisco.bcos.sdk.v3.model.TransactionReceipt;
 import org.fisco.bcos.sdk.v3.model.TransactionReceiptStatus;
-import org.fisco.bcos.sdk.v3.transaction.manager.TransactionProcessor;
 import org.fisco.bcos.sdk.v3.utils.Numeric;
 import org.springframework.http.HttpStatus;
 import org.springframework.web.bind.annotation.ModelAttribute;
 import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RequestBody;
+import org.springframework.web.bind.annotation.RequestHeader;
 import org.springframework.web.bind.annotation.RestController;
 
-/** Deploys and calls any compiled contract, signing with the configured account. */
+/** Deploys and calls any compiled contract. Transactions go through the signer, at most once per key. */
 @RestController
 class ContractController {
+    static final String KEY_HEADER = "Idempotency-Key";
+    static final String KEY_PATTERN = "^[ -~]{1,128}$";
     /** Built-in contracts have short addresses and need no code. */
     private static final int BUILT_IN_ADDRESS_BITS = 32;
-    private static final int CODEC = TransactionAttribute.EVM_ABI_CODEC;
 
     private final Client client;
-    private final CryptoKeyPair account;
+    private final Signer signer;
     private final Artifacts artifacts;
     private final ContractCodec codec;
-    private final TransactionProcessor processor;
 
-    ContractController(Client client, CryptoKeyPair account, Artifacts artifacts, ContractCodec codec) {
+    ContractController(Client client, Signer signer, Artifacts artifacts, ContractCodec codec) {
         this.client = client;
-        this.account = account;
+        this.signer = signer;
         this.artifacts = artifacts;
         this.codec = codec;
-        this.processor = new TransactionProcessor(client, account, client.getGroup(), client.getChainId());
     }
 
     /** Runs before each route, so that a parameter such as ?value= is not silently ignored. */
@@ -54,7 +53,10 @@ class ContractController {
     }
 
     @PostMapping("/api/{name}")
-    Map<String, Object> deploy(@PathVariable String name, @RequestBody(required = false) JsonNode body) {
+    Map<String, Object> deploy(
+            @PathVariable String name,
+            @RequestHeader(name = KEY_HEADER, required = false) String key,
+            @RequestBody(required = false) JsonNode body) throws InterruptedException {
         Artifact artifact = artifacts.get(name);
         if (!artifact.isDeployable()) {
             throw new ApiException(HttpStatus.NOT_FOUND,
@@ -62,7 +64,7 @@ class ContractController {
         }
         byte[] bytecode = Numeric.hexStringToByteArray(artifact.bytecode());
         byte[] data = concat(bytecode, JsonValues.encode(artifact.constructor(), body));
-        TransactionReceipt receipt = processor.deployAndGetReceipt("", data, artifact.abi(), account, CODEC);
+        TransactionReceipt receipt = send(artifact, key, null, data);
         Map<String, Object> response = describe(artifact, receipt);
         response.put("address", Numeric.prependHexPrefix(receipt.getContractAddress()));
         return response;
@@ -73,7 +75,8 @@ class ContractController {
             @PathVariable String name,
             @PathVariable String address,
             @PathVariable String route,
-            @RequestBody(required = false) JsonNode body) {
+            @RequestHeader(name = KEY_HEADER, required = false) String key,
+            @RequestBody(required = false) JsonNode body) throws InterruptedException {
         Artifact artifact = artifacts.get(name);
         Function function = artifact.functions().get(route);
         if (function == null) {
@@ -83,12 +86,29 @@ class ContractController {
         byte[] data = concat(codec.selector(function), JsonValues.encode(function.getInputs(), body));
         requireContract(address);
         if (Artifact.isView(function)) {
-            var call = processor.executeCall(account.getAddress(), address, data).getCallResult();
-            requireSuccess(artifact, call.getStatus(), call.getOutput());
+            var call = client.call(new Transaction(signer.address(), address, data)).getCallResult();
+            if (call.getStatus() != 0) {
+                String message = describeFailure(artifact, call.getStatus(), call.getOutput());
+                throw new ApiException(HttpStatus.UNPROCESSABLE_ENTITY, message);
+            }
             return Map.of("result", decodeResult(function.getOutputs(), call.getOutput()));
         }
-        String transaction = processor.createSignedTransaction(address, data, account, CODEC).getSignedTx();
-        return describe(artifact, client.sendTransaction(transaction, false).getTransactionReceipt());
+        return describe(artifact, send(artifact, key, address, data));
+    }
+
+    /** Returns the receipt of a successful transaction. `to` is null for a deployment. */
+    private TransactionReceipt send(Artifact artifact, String header, String to, byte[] data)
+            throws InterruptedException {
+        String key = header == null ? UUID.randomUUID().toString() : header;
+        if (!key.matches(KEY_PATTERN)) {
+            throw new ApiException(HttpStatus.BAD_REQUEST, KEY_HEADER + " must be 1 to 128 printable ASCII characters");
+        }
+        TransactionReceipt receipt = signer.send(key, to, data, artifact.abi());
+        if (receipt.getStatus() != 0) {
+            String message = describeFailure(artifact, receipt.getStatus(), receipt.getOutput());
+            throw new ApiException(HttpStatus.UNPROCESSABLE_ENTITY, message, key, receipt.getTransactionHash());
+        }
+        return receipt;
     }
 
     /** Without this check, a transaction to a mistyped address could succeed and do nothing. */
@@ -100,19 +120,15 @@ class ContractController {
         }
     }
 
-    private void requireSuccess(Artifact artifact, int status, String output) {
+    private String describeFailure(Artifact artifact, int status, String output) {
         if (status == TransactionReceiptStatus.RevertInstruction.getCode()) {
-            String reason = codec.revertReason(artifact, output);
-            throw new ApiException(HttpStatus.UNPROCESSABLE_ENTITY, "reverted: " + reason);
+            return "reverted: " + codec.revertReason(artifact, output);
         }
-        if (status != 0) {
-            String cause = TransactionReceiptStatus.getStatusMessage(status, "status " + status).getMessage();
-            throw new ApiException(HttpStatus.UNPROCESSABLE_ENTITY, "execution failed: " + cause);
-        }
+        String cause = TransactionReceiptStatus.getStatusMessage(status, "status " + status).getMessage();
+        return "execution failed: " + cause;
     }
 
     private Map<String, Object> describe(Artifact artifact, TransactionReceipt receipt) {
-        requireSuccess(artifact, receipt.getStatus(), receipt.getOutput());
         Map<String, Object> response = new LinkedHashMap<>();
         response.put("transactionHash", receipt.getTransactionHash());
         response.put("blockNumber", receipt.getBlockNumber().toString());

@@ -2,7 +2,7 @@
 // Copyright the Hanse authors
 package app.api;
 
-import java.util.Map;
+import com.fasterxml.jackson.annotation.JsonInclude;
 import org.fisco.bcos.sdk.v3.client.exceptions.ClientException;
 import org.springframework.http.HttpStatus;
 import org.springframework.http.ResponseEntity;
@@ -10,12 +10,16 @@ import org.springframework.http.converter.HttpMessageNotReadableException;
 import org.springframework.web.bind.annotation.ExceptionHandler;
 import org.springframework.web.bind.annotation.RestControllerAdvice;
 
-/** Turns exceptions into responses of the form {"error": "..."}. */
+/** Turns exceptions into JSON responses. */
 @RestControllerAdvice
 class ErrorResponses {
+    @JsonInclude(JsonInclude.Include.NON_NULL)
+    record Body(String error, String idempotencyKey, String transactionHash) {}
+
     @ExceptionHandler
     ResponseEntity<?> rejected(ApiException error) {
-        return respond(error.status, error.getMessage());
+        var body = new Body(error.getMessage(), error.idempotencyKey, error.transactionHash);
+        return ResponseEntity.status(error.status).body(body);
     }
 
     @ExceptionHandler(HttpMessageNotReadableException.class)
@@ -29,6 +33,6 @@ class ErrorResponses {
     }
 
     private static ResponseEntity<?> respond(HttpStatus status, String message) {
-        return ResponseEntity.status(status).body(Map.of("error", message));
+        return ResponseEntity.status(status).body(new Body(message, null, null));
     }
 }

@@ -11,11 +11,17 @@ import com.esaulpaugh.headlong.abi.UnitType;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.lang.reflect.Array;
 import java.math.BigInteger;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
+import java.util.stream.IntStream;
+import org.fisco.bcos.sdk.v3.crypto.hash.Hash;
+import org.fisco.bcos.sdk.v3.crypto.hash.Keccak256;
+import org.fisco.bcos.sdk.v3.crypto.hash.SM3Hash;
 import org.springframework.http.HttpStatus;
 
 /** Converts between JSON and the values of headlong, the ABI codec. */
@@ -48,9 +54,24 @@ final class JsonValues {
         return type.encode(parseTuple(type, body, "body")).array();
     }
 
+    /** Like `hanse`, accepts an address in one case, or in mixed case with the checksum of either suite. */
     static Address parseAddress(String text, String path) {
         require(text.matches(ADDRESS_PATTERN), path, "must be 0x followed by 40 hex digits");
+        String digits = text.substring(2);
+        boolean valid = !digits.matches("(?=.*[a-f]).*[A-F].*")
+                || hasChecksum(digits, new Keccak256())
+                || hasChecksum(digits, new SM3Hash());
+        require(valid, path, "has an invalid checksum (EIP-55) and may be mistyped");
         return Address.wrap(Address.toChecksumAddress(text));
+    }
+
+    /** EIP-55 capitalises each letter whose digit in the hash is at least 8. SM groups use SM3 as the hash. */
+    private static boolean hasChecksum(String digits, Hash function) {
+        byte[] lowerCase = digits.toLowerCase(Locale.ROOT).getBytes(StandardCharsets.US_ASCII);
+        String hash = HexFormat.of().formatHex(function.hash(lowerCase));
+        return IntStream.range(0, digits.length())
+                .filter(i -> Character.isLetter(digits.charAt(i)))
+                .allMatch(i -> Character.isUpperCase(digits.charAt(i)) == (hash.charAt(i) >= '8'));
     }
 
     /** Converts a decoded value to maps, lists, strings and booleans. */

@@ -27,7 +27,8 @@ class OpenApiController {
         schemas.set("Error", Schemas.error());
         for (Artifact artifact : artifacts.all()) {
             if (artifact.isDeployable()) {
-                addOperation(artifact.name(), "", artifact.constructor(), Schemas.reference("Deployment"))
+                ObjectNode result = Schemas.reference("Deployment");
+                addIdempotencyKey(addOperation(artifact.name(), "", artifact.constructor(), result))
                         .put("operationId", "deploy-" + artifact.name())
                         .put("summary", "Deploy " + artifact.name());
             }
@@ -56,6 +57,21 @@ class OpenApiController {
                 .put("in", "path")
                 .put("required", true)
                 .set("schema", Schemas.address().without("example"));
+        if (!view) {
+            addIdempotencyKey(operation);
+        }
+    }
+
+    private static ObjectNode addIdempotencyKey(ObjectNode operation) {
+        operation.withArrayProperty("parameters").addObject()
+                .put("name", ContractController.KEY_HEADER)
+                .put("in", "header")
+                .set("schema", Schemas.idempotencyKey());
+        ObjectNode responses = operation.withObjectProperty("responses");
+        responses.set("409", body("The key was used for a different transaction", Schemas.reference("Error")));
+        responses.set("503", body("The signer is busy or does not permit this", Schemas.reference("Error")));
+        responses.set("504", body("The outcome is unknown; repeat with the same key", Schemas.reference("Error")));
+        return operation;
     }
 
     private ObjectNode addOperation(String contract, String suffix, TupleType<?> inputs, ObjectNode result) {
@@ -67,7 +83,7 @@ class OpenApiController {
         responses.set("200", body("Success", result));
         responses.set("400", body("Invalid input", Schemas.reference("Error")));
         responses.set("404", body("There is no such contract", Schemas.reference("Error")));
-        responses.set("422", body("The contract reverted", Schemas.reference("Error")));
+        responses.set("422", body("The call reverted or was rejected", Schemas.reference("Error")));
         responses.set("502", body("The request to the node failed", Schemas.reference("Error")));
         return operation;
     }

@@ -52,7 +52,14 @@ final class Schemas {
     }
 
     static ObjectNode error() {
-        return addRequired(typed("object"), "error", typed("string"));
+        ObjectNode error = addRequired(typed("object"), "error", typed("string"));
+        error.withObjectProperty("properties").set("idempotencyKey", typed("string"));
+        error.withObjectProperty("properties").set("transactionHash", typed("string"));
+        return error;
+    }
+
+    static ObjectNode idempotencyKey() {
+        return typed("string").put("pattern", ContractController.KEY_PATTERN);
     }
 
     static ObjectNode reference(String name) {
