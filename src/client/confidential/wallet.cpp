@@ -2,8 +2,6 @@
 // Copyright the Hanse authors
 #include "client/confidential/wallet.hpp"
 
-#include <set>
-
 #include "base/hex.hpp"
 #include "client/confidential/key_file.hpp"
 #include "client/prover/prover.hpp"
@@ -20,8 +18,6 @@ bool is_final_failure(const Error& error) {
   return error.code == Code::execution_reverted || error.code == Code::execution_failed ||
          error.code == Code::insufficient_funds;
 }
-
-bool is_any(const PendingSpend& /*spend*/) { return true; }
 
 std::string describe_payment(const Payment& payment, BlockNumber block) {
   std::string what = payment.amount == 0 ? "refresh" : "withdrawal";
@@ -120,21 +116,29 @@ Result<void> Wallet::lock_notes() {
   return {};
 }
 
+// An acknowledgement covers only what the user can have known, so it comes first.
 Result<void> Wallet::settle_earlier(const Payment& payment) {
-  // An acknowledgement covers only what the user can have known, so it comes first.
-  if (payment.acknowledges_interruption) {
-    TRY(token_.pin_latest_block());
-    const AccountState state = TRY(token_.read_account(account_));
-    std::set<Hash> acknowledged;
-    for (const PendingSpend& spend : TRY(read_pending())) {
-      const bool is_own = payment.id.empty() && spend.own_command == digest_of(payment);
-      if (!is_own && status_of(spend, state) != SpendStatus::waiting) acknowledged.insert(Hash::of(spend.remainder));
-    }
-    TRY(notes_->settle());
-    return notes_->remove_if(
-        [&](const PendingSpend& spend) { return acknowledged.contains(Hash::of(spend.remainder)); });
-  }
+  if (!payment.acknowledges_interruption) return notes_->settle();
+  TRY(token_.pin_latest_block());
+  const AccountState state = TRY(token_.read_account(account_));
+  TRY(notes_->remove_if([&](const PendingSpend& spend) {
+    const bool is_own = payment.id.empty() && spend.own_command == digest_of(payment);
+    return !is_own && status_of(spend, state) != SpendStatus::waiting;
+  }));
   return notes_->settle();
+}
+
+Result<void> Wallet::remove_notes(const std::string& id) {
+  return notes_->remove_if([&](const PendingSpend& spend) { return !spend.has_users_id || spend.id == id; });
+}
+
+// The outbox finishes the payment from its own copy of the call.
+Result<client::Outcome> Wallet::repeat(const Payment& payment) {
+  auto outcome = token_.send({}, {.id = payment.id, .digest = digest_of(payment)});
+  const bool is_unconfirmed = std::ranges::count(TRY(read_pending()), payment.id, &PendingSpend::id) > 0;
+  if (is_unconfirmed && (outcome || is_final_failure(outcome.error())))
+    TRY(confirm_outcome(outcome.has_value(), payment.id));
+  return outcome;
 }
 
 Result<AccountState> Wallet::read_spendable() {
@@ -157,7 +161,7 @@ Result<void> Wallet::seal() {
 
 Result<client::Outcome> Wallet::merge(std::uint64_t counter, std::span<const StoredBucket> buckets) {
   client::Outcome outcome = TRY(spend({Operation::withdraw}, counter, buckets));
-  TRY(notes_->remove_if(is_any));
+  TRY(remove_notes(""));
   notify_(fmt::format("merged {} buckets in block {}", buckets.size(), outcome.block_number));
   return outcome;
 }
@@ -166,9 +170,10 @@ Result<void> Wallet::pay(const Payment& payment, const Report& report) {
   TRY(check_reference(payment.reference));
   if (payment.operation != Operation::withdraw) TRY(token_.read_key(payment.to));
   TRY(lock_notes());
-  // The outbox finishes a known payment from its own copy of the call.
-  if (!payment.id.empty() && TRY(notes_->has_payment(payment.id)))
-    return report(TRY(token_.send({}, {.id = payment.id, .digest = digest_of(payment)})));
+  if (!payment.id.empty() && TRY(notes_->has_payment(payment.id))) {
+    TRY(report(TRY(repeat(payment))));
+    return notes_->remove_if([&](const PendingSpend& spend) { return spend.id == payment.id; });
+  }
   TRY(settle_earlier(payment));
   while (true) {
     const AccountState state = TRY(read_spendable());
@@ -183,7 +188,7 @@ Result<void> Wallet::pay(const Payment& payment, const Report& report) {
     } else {
       const client::Outcome outcome = TRY(spend(payment, state.counter, plan.buckets));
       TRY(report(outcome));
-      if (const auto saved = notes_->remove_if(is_any); !saved) notify_("warning: " + saved.error().text);
+      if (const auto saved = remove_notes(payment.id); !saved) notify_("warning: " + saved.error().text);
       return {};
     }
   }
@@ -214,7 +219,7 @@ Result<client::Outcome> Wallet::spend(const Payment& payment, std::uint64_t coun
     const Bytes payload = TRY(prove(payment, context, auditor, buckets));
     auto outcome = submit(payment, counter, buckets, payload);
     if (!outcome && !is_final_failure(outcome.error())) return outcome;
-    TRY(confirm_outcome(outcome.has_value()));
+    TRY(confirm_outcome(outcome.has_value(), payment.id));
     if (outcome || !payment.id.empty()) return outcome;  // An ID's failure is final.
     const Auditor current = TRY(token_.read_auditor());
     if (current.epoch <= auditor.epoch) return outcome;
@@ -224,10 +229,11 @@ Result<client::Outcome> Wallet::spend(const Payment& payment, std::uint64_t coun
 }
 
 // A node can lie about a transaction, but not about the state that a light client verifies.
-Result<void> Wallet::confirm_outcome(bool is_success) {
+Result<void> Wallet::confirm_outcome(bool is_success, const std::string& id) {
   TRY(token_.pin_latest_block());
   const AccountState state = TRY(token_.read_account(account_));
-  const auto spends = TRY(read_pending());
+  auto spends = TRY(read_pending());
+  std::erase_if(spends, [&](const PendingSpend& spend) { return !id.empty() && spend.id != id; });
   if (spends.empty()) return fail(Code::corrupt, "the note of this payment was deleted; check whether it was executed");
   const SpendStatus status = status_of(spends.back(), state);
   const bool has_failed = status == SpendStatus::waiting || status == SpendStatus::failed;

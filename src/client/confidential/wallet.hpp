@@ -57,8 +57,13 @@ class Wallet {
   Result<void> seal();
   Result<client::Outcome> merge(std::uint64_t counter, std::span<const StoredBucket> buckets);
   Result<client::Outcome> spend(const Payment& payment, std::uint64_t counter, std::span<const StoredBucket> buckets);
-  // Fails unless the account's state agrees with what the node reported about the newest pending spend.
-  Result<void> confirm_outcome(bool is_success);
+  // Fails unless the account's state agrees with what the node reported about the spend with this ID, or else
+  // about the newest one.
+  Result<void> confirm_outcome(bool is_success, const std::string& id);
+  // Removes the notes that a confirmed spend makes obsolete. Only its own command confirms a payment with a user's ID.
+  Result<void> remove_notes(const std::string& id);
+  // Returns the outcome of a payment whose ID the outbox has.
+  Result<client::Outcome> repeat(const Payment& payment);
   Result<Bytes> prove(const Payment& payment, const ProofContext& context, const Auditor& auditor,
                       std::span<const StoredBucket> buckets);
   Result<client::Outcome> submit(const Payment& payment, std::uint64_t counter, std::span<const StoredBucket> buckets,

@@ -32,6 +32,7 @@ struct ChainIdentity {
 struct Status {
   BlockNumber head = 0;
   std::uint64_t nonce = 0, pending_nonce = 0;  // Ethereum: the account's, before and after the node's pool
+  std::uint64_t chain_id = 0;                  // Ethereum: a vote can change it.
   U256 gas_price;                              // Ethereum
 };
 
@@ -47,8 +48,8 @@ struct Receipt {
 enum class Verdict : std::uint8_t {
   accepted,
   unknown,   // The node may have the transaction, or may have had it.
-  deferred,  // The node has not taken it, but may later.
-  rejected,  // The node has not taken it, and will not.
+  deferred,  // The node has not accepted it, but may later.
+  rejected,  // The node has not accepted it, and will not.
 };
 
 struct Delivery {

@@ -107,7 +107,7 @@ Draft draft_cancellation(const Round& round, const Payment& payment, const Slot&
   tx.nonce = slot.nonce;
   tx.nonce_text = slot.nonce_text;
   if (!is_web3(round)) tx.block_limit = slot.last_block;
-  // A pool replaces a transaction for a tenth more, and a free one for nothing.
+  // A replacement needs a fee that is 10% higher, unless the fee is zero. An eighth is safely above that.
   const U256 before = slot.attempts.empty() ? U256() : slot.attempts.back().fee;
   U256 fee = before;
   if (!before.is_zero() && add_to(fee, U256(before.limbs[0] / 8 + 1))) tx.gas_price = std::max(tx.gas_price, fee);
@@ -130,7 +130,7 @@ bool is_exposed(const Payment& payment) {
 
 std::string explain_wait(const Round& round, const Payment& payment) {
   if (!payment.slot) return "it has not been sent yet";
-  if (is_over(round, *payment.slot)) return "it can no longer be executed, but the node has not shown whether it was";
+  if (is_over(round, *payment.slot)) return "its nonce is used or it has expired, and the node has no receipt for it";
   if (is_web3(round) && payment.slot->nonce > round.status.pending_nonce)
     return fmt::format("nonce gap: it has nonce {}, but the node lacks nonce {}", payment.slot->nonce,
                        round.status.pending_nonce);
@@ -167,6 +167,10 @@ void OpenPayments::cancel(const std::string& id) {
   if (Payment* payment = change(id)) start_cancelling(*payment);
 }
 
+void OpenPayments::remove_note(const std::string& id) {
+  if (Payment* payment = change(id)) payment->note.clear();
+}
+
 void OpenPayments::reject(const std::string& id, Failure failure) {
   Payment* payment = change(id);
   if (payment == nullptr || payment->is_cancelling) return;
@@ -183,7 +187,11 @@ Result<void> OpenPayments::save_changes(const std::function<Result<void>(const P
 std::vector<Hash> OpenPayments::receipts_to_request(const Round& round) const {
   std::vector<Hash> hashes;
   for (const Payment& payment : payments_) {
-    if (!payment.slot || (is_web3(round) && !is_over(round, *payment.slot))) continue;
+    if (!payment.slot) continue;
+    // Under execution rules v1, a transaction can fail without using up its nonce.
+    const bool is_missing =
+        payment.slot->nonce == round.status.pending_nonce && has_passed(kGapMs, payment.slot->signed_ms, round);
+    if (is_web3(round) && !is_over(round, *payment.slot) && !is_missing) continue;
     for (const Attempt& attempt : payment.slot->attempts) hashes.push_back(attempt.hash);
   }
   return hashes;

@@ -54,6 +54,7 @@ class OpenPayments {
   void add(Payment payment);
   // The payment may still be executed. Its final state tells.
   void cancel(const std::string& id);
+  void remove_note(const std::string& id);
 
   // Outcomes.
   std::vector<Hash> receipts_to_request(const Round& round) const;

@@ -16,11 +16,21 @@ namespace hanse::outbox {
 namespace {
 
 constexpr TimeMs kDayMs = 86'400'000;
-constexpr TimeMs kStallMs = 3'000;  // A node that answers, but commits nothing, may be cut off from the others.
+constexpr TimeMs kStallMs = 3'000;  // A node that responds, but commits nothing, may be cut off from the others.
 
 Result<Hash> hash_of_signed(const Network& network, const Bytes& bytes) {
   if (network.kind == TransactionKind::web3) return keccak256(bytes);
   return TRY(decode_transaction(network.suite, network.kind, bytes)).hash;
+}
+
+Result<Added> repeat(const Payment& request, Payment known) {
+  if (!known.digest.is_zero() && known.digest != request.digest)
+    return fail(Code::in_use, "the ID {} was already used for another payment", known.id);
+  if (known.network == request.network) return Added{std::move(known)};
+  return fail(
+      Code::in_use,
+      "this payment was already sent through the other API or with another chain ID, and its status there is {}",
+      name_of(known.state));
 }
 
 }  // namespace
@@ -29,9 +39,14 @@ Result<Bytes> sign_uniquely(const KeyPair& key, const Transaction& tx) {
   if (tx.kind == TransactionKind::native)  // Its nonce is random.
     return signed_with(key, [&] { return sign_native_transaction(key, tx, tx.chain_text, tx.group_text); });
   if (key.suite != Suite::standard) return fail(Code::bad_request, "an SM2 key cannot sign Ethereum transactions");
-  if (key.device) return signed_with(key, [&] { return sign_web3_transaction(key, tx); });
-  const auto parsed = TRY(parse_web3_transaction(encode_web3_transaction(tx, {0, U256(1), U256(1)})));
   const Hash entropy = Hash::of(as_bytes(random_token(Hash::kSize / 2)));
+  if (key.device) {
+    Transaction marked = tx;
+    marked.access_list = {{Address::of(BytesView(entropy).first(Address::kSize))}};
+    marked.gas_limit += kDeviceMarkerGas;
+    return signed_with(key, [&] { return sign_web3_transaction(key, marked); });
+  }
+  const auto parsed = TRY(parse_web3_transaction(encode_web3_transaction(tx, {0, U256(1), U256(1)})));
   const Bytes signature = secp256k1::sign(key.secret, keccak256(parsed.signed_bytes), &entropy);
   const BytesView r_and_s(signature.data(), 2 * Hash::kSize);
   return encode_web3_transaction(
@@ -58,6 +73,8 @@ Result<void> Outbox::connect() {
   auto node = TRY(options_.nodes.at(node_index_)());
   if (!options_.directory.empty()) {
     const ChainIdentity identity = TRY(node->identify());
+    if (identity.is_partial && options_.nodes.size() > 1)
+      return fail(Code::not_supported, "node {} of the outbox lacks block 0", node_index_ + 1);
     if (identity_ && identity_->network != identity.network)
       return fail(Code::wrong_genesis, "node {} of the outbox has another genesis or chain ID", node_index_ + 1);
     identity_ = identity;
@@ -86,22 +103,14 @@ Result<std::vector<Result<Added>>> Outbox::add(std::vector<Payment> payments) {
   const TimeMs now_ms = options_.clock();
   const Hash network = identity_.value_or(ChainIdentity()).network;
   TRY(store_->update(now_ms, [&](OpenPayments& open) -> Result<void> {
-    TRY(store_->prune(now_ms - static_cast<TimeMs>(options_.retention_days) * kDayMs));
     for (Payment& payment : payments) {
-      if (!payment.digest.is_zero()) payment.digest = sha256(as_bytes(to_hex(network) + to_hex(payment.digest)));
+      payment.network = network;
       const Payment* pending = open.find(payment.id);
       std::optional<Payment> known = pending != nullptr ? *pending : TRY(store_->find(payment.id));
-      if (!known) {
-        results.emplace_back(Added{payment, true});
-        open.add(std::move(payment));
-      } else if (known->digest == payment.digest || known->digest.is_zero()) {
-        results.emplace_back(Added{std::move(*known)});
-      } else {
-        results.emplace_back(
-            fail(Code::in_use, "the ID {} was already used for another payment, or through the other API", payment.id));
-      }
+      results.push_back(known ? repeat(payment, std::move(*known)) : Added{payment, true});
+      if (!known) open.add(std::move(payment));
     }
-    return {};
+    return store_->prune(now_ms - static_cast<TimeMs>(options_.retention_days) * kDayMs);
   }));
   return results;
 }
@@ -139,6 +148,7 @@ Result<void> Outbox::begin_round() {
   if (!node_) TRY(connect());
   const BlockNumber previous_head = round_.status.head;
   round_.status = TRY(node_->status(options_.account));
+  round_.network.chain_id = round_.status.chain_id;
   round_.now_ms = options_.clock();
   if (std::exchange(is_new_node_, false)) {
     progress_ms_ = round_.now_ms;
@@ -163,7 +173,7 @@ Result<bool> Outbox::advance(const std::optional<std::string>& only_id) {
   if (has_progressed_ || (!was_waiting && !problem_)) progress_ms_ = round_.now_ms;
   if (has_progressed_ || store_->open_payments().all().empty()) send_problem_.reset();
   if (options_.nodes.size() > 1 && std::abs(round_.now_ms - progress_ms_) >= kStallMs)
-    switch_node(problem_.value_or(Error{Code::timeout, "the node commits nothing"}));
+    switch_node(problem_.value_or(Error{Code::timeout, fmt::format("node {} commits nothing", node_index_ + 1)}));
   return has_progressed_;
 }
 
@@ -261,7 +271,8 @@ Result<void> Outbox::apply_deliveries(std::span<const Sending> sendings, std::sp
     const auto& [verdict, failure, receipt] = deliveries[i];
     if (receipt) receipts.push_back(*receipt);
     else if (verdict == Verdict::accepted) last_accepted = sendings[i].hash;
-    else if (verdict != Verdict::rejected) send_problem_ = {failure.code, failure.text};
+    else if (verdict != Verdict::rejected && failure.code != Code::nonce_used)
+      send_problem_ = {failure.code, failure.text};
   }
   if (send_problem_) problem_ = send_problem_;
   if (receipts.empty() && last_accepted) receipts = node_->receipts({&*last_accepted, 1});  // This awaits its block.

@@ -14,8 +14,10 @@ namespace hanse::outbox {
 // Returns one result per draft. bad_request rejects the payment. After any other error, it is signed again later.
 using Sign = std::function<std::vector<Result<Bytes>>(std::span<const Draft>)>;
 
-// Returns a different signature each time, so that equal payments from two outboxes never share a receipt.
+// Returns different bytes each time, so that equal payments never share a receipt. A device may sign deterministically,
+// so its Ethereum transactions get a random access list, and kDeviceMarkerGas more gas to pay for that.
 Result<Bytes> sign_uniquely(const KeyPair& key, const Transaction& tx);
+inline constexpr std::uint64_t kDeviceMarkerGas = 2'400;  // EIP-2930
 
 inline constexpr std::uint64_t kRetentionDays = 90;
 
@@ -36,7 +38,7 @@ struct Added {
 
 class Outbox {
  public:
-  // It needs one node that answers. Errors: those of the nodes and of Store.
+  // It needs one node that responds. Errors: those of the nodes and of Store.
   static Result<Outbox> open(Options options);
 
   // Fails with not_supported if an ID could be forgotten by using another node of the same chain.
@@ -57,6 +59,7 @@ class Outbox {
   const std::optional<Error>& problem() const { return problem_; }  // of the last round
   // Returns true if the last round, or the last attempt to send, has failed.
   bool is_failing() const { return problem_ || send_problem_; }
+  std::size_t node_index() const { return node_index_; }  // in Options::nodes
   std::string explain_wait(const Payment& payment) const;
   // Counts the payments that were signed again, because another writer had used their nonce or they had expired.
   std::uint64_t displaced_count() const { return displaced_count_; }

@@ -61,6 +61,7 @@ struct ModelChain {
   Network network;
   Prng prng;
   bool has_faults = true, is_frozen = false;
+  int rejections_left = 0;
   std::vector<std::vector<Hash>> blocks{1};
   std::vector<std::uint64_t> nonces{0};  // after each block
   std::map<std::string, Transaction> pool;
@@ -81,7 +82,7 @@ class ModelNode final : public Node {
 
   Result<Status> status(const Address& /*account*/) override {
     if (chain_.has_fault(15)) return fail(Code::unreachable, "lost");
-    Status status{.head = visible_head()};
+    Status status{.head = visible_head(), .chain_id = 1};
     if (!chain_.is_web3()) return status;
     status.nonce = chain_.nonces.at(visible_head());
     for (status.pending_nonce = status.nonce; chain_.pool.contains(std::to_string(status.pending_nonce));)
@@ -102,8 +103,9 @@ class ModelNode final : public Node {
   std::vector<Delivery> send(std::span<const Bytes> transactions) override {
     std::vector<Delivery> deliveries;
     for (const Bytes& bytes : transactions) {
-      if (chain_.is_frozen || chain_.has_fault(12)) {
-        deliveries.push_back({chain_.is_frozen ? Verdict::rejected : Verdict::deferred, {Code::sender_frozen, "no"}});
+      const bool is_rejected = chain_.is_frozen || chain_.rejections_left-- > 0;
+      if (is_rejected || chain_.has_fault(12)) {
+        deliveries.push_back({is_rejected ? Verdict::rejected : Verdict::deferred, {Code::sender_frozen, "no"}});
         continue;
       }
       const Transaction tx = decode_transaction(Suite::standard, chain_.network.kind, bytes).value();
@@ -253,6 +255,7 @@ TEST_F(QuietOutbox, ForgetsAnIdAfterItsRetention) {
   world.now_ms += (kRetentionDays - 1) * kDayMs;
   EXPECT_FALSE(world.add(0, "a").value().is_new);
   world.now_ms += 2 * kDayMs;
+  ASSERT_TRUE(world.add(0, "b"));
   EXPECT_TRUE(world.add(0, "a").value().is_new);
 }
 
@@ -270,12 +273,35 @@ TEST_F(QuietOutbox, ACommandNeverSendsAnAbandonedPayment) {
   EXPECT_EQ(world.chain.paid.size(), 1U);
 }
 
+TEST_F(QuietOutbox, FillsTheGapThatARejectedPaymentLeaves) {
+  for (const char* id : {"rejected", "behind"}) ASSERT_TRUE(world.add(0, id));
+  world.chain.rejections_left = 1;
+  world.heal();
+  EXPECT_EQ(world.payment(0, "rejected").state, State::rejected);
+  EXPECT_EQ(world.payment(0, "behind").state, State::succeeded);
+}
+
+TEST(Outbox, ACancelledPaymentCannotArriveLate) {
+  for (const auto kind : {TransactionKind::web3, TransactionKind::native}) {
+    World world(kind, 1);
+    world.chain.has_faults = false;
+    ASSERT_TRUE(world.add(0, "a"));
+    world.advance(0);
+    world.chain.pool.clear();
+    ASSERT_TRUE(world.process(0).cancel("a"));
+    world.heal();
+    EXPECT_EQ(world.payment(0, "a").state, State::cancelled);
+    EXPECT_TRUE(world.chain.paid.empty());
+  }
+}
+
 TEST(SendErrors, OnlyAKnownRejectionProvesThatTheNodeLacksTheTransaction) {
   using enum TransactionKind;
-  const struct {
+  const std::string dropped = std::string("InsufficientFunds") + kDroppedFromPool;
+  const struct {  // NOLINT(clang-analyzer-optin.performance.Padding)
     TransactionKind kind;
     std::int32_t rpc_code;
-    std::string text;
+    const char* text;
     Verdict verdict;
   } cases[] = {
       {web3, -32000, "already known", Verdict::accepted},
@@ -290,7 +316,7 @@ TEST(SendErrors, OnlyAKnownRejectionProvesThatTheNodeLacksTheTransaction) {
       {web3, 4100, "access denied", Verdict::rejected},
       {web3, 0, "connection reset", Verdict::unknown},
       {native, 10015, "InsufficientFunds", Verdict::rejected},
-      {native, 10015, std::string("InsufficientFunds") + kDroppedFromPool, Verdict::unknown},
+      {native, 10015, dropped.c_str(), Verdict::unknown},
       {native, 10000, "NonceCheckFail", Verdict::unknown},
       {native, -32004, "timed out", Verdict::unknown},
   };

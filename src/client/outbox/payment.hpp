@@ -91,11 +91,13 @@ struct Payment {
   std::optional<Hash> transaction;  // The one that was executed, or else the latest that was signed for the call.
   BlockNumber block_number = 0;
   std::optional<Address> contract;
+  Hash network;  // As in ChainIdentity.
 
   static void fields(auto& self, auto&& field) {
     field(1, self.id), field(2, self.digest), field(3, self.caller), field(4, self.call), field(5, self.note);
     field(6, self.state), field(7, self.is_cancelling), field(8, self.failure), field(9, self.limits);
     field(10, self.slot), field(11, self.transaction), field(12, self.block_number), field(13, self.contract);
+    field(14, self.network);
   }
 };
 

@@ -48,10 +48,12 @@ struct KnownError {
   Code code;
 };
 
-// A nonce that is in use is not listed, because the transaction that uses it may be this one.
+// A nonce that is in use proves nothing, because the transaction that uses it may be this one.
 constexpr KnownError kKnownErrors[] = {
     {"already known", Verdict::accepted, Code::already_in_pool},
     {"already known", Verdict::accepted, Code::already_in_chain},
+    {"nonce too low", Verdict::unknown, Code::nonce_used},
+    {"replacement transaction underpriced", Verdict::unknown, Code::nonce_used},
     {"txpool is full", Verdict::deferred, Code::pool_full},
     {"nonce too high", Verdict::deferred, Code::nonce_too_high},
     {"access denied", Verdict::rejected, Code::refused},
@@ -72,10 +74,12 @@ constexpr KnownError kKnownErrors[] = {
 
 }  // namespace
 
-bool has_member(const std::string& object, std::string_view name) {
+std::vector<std::pair<std::string, bool>> members_of(const std::string& object) {
+  std::vector<std::pair<std::string, bool>> members;
   const auto root = parse_result(object);
-  element member;
-  return root && (*root)[name].get(member) == simdjson::SUCCESS && !member.is_null();
+  if (simdjson::dom::object fields; root && root->get(fields) == simdjson::SUCCESS)
+    for (const auto& [name, value] : fields) members.emplace_back(name, value.is_null());
+  return members;
 }
 
 Result<U256> read_amount(const Result<std::string>& json, std::string_view path) {

@@ -7,8 +7,8 @@
 
 namespace hanse::outbox {
 
-// Returns true if the JSON object has this member, and it is not null.
-bool has_member(const std::string& object, std::string_view name);
+// Returns the names of a JSON object's members, each with whether its value is null.
+std::vector<std::pair<std::string, bool>> members_of(const std::string& object);
 
 // The readers fail with bad_encoding, or with not_found if the result is null.
 

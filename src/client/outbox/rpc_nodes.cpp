@@ -86,13 +86,15 @@ class Web3Node final : public RpcNode {
 
   Result<Status> status(const Address& account) override {
     const std::array requests{Request{"eth_blockNumber", "[]"}, nonce_request(account, "latest"),
-                              nonce_request(account, "pending"), Request{"eth_gasPrice", "[]"}};
+                              nonce_request(account, "pending"), Request{"eth_gasPrice", "[]"},
+                              Request{"eth_chainId", "[]"}};
     const auto responses = ask_each(requests, std::identity());
     Status status;
     status.head = static_cast<BlockNumber>(TRY(read_number(responses[0].result)));
     status.nonce = TRY(read_number(responses[1].result));
     status.pending_nonce = std::max(status.nonce, TRY(read_number(responses[2].result)));
     status.gas_price = TRY(read_amount(responses[3].result));
+    status.chain_id = TRY(read_amount(responses[4].result)).limbs[0];
     return status;
   }
 

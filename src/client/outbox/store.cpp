@@ -135,7 +135,8 @@ Result<std::vector<Payment>> Store::find_with_notes() {
 }
 
 Result<void> Store::remove_note(const std::string& id, TimeMs now_ms) {
-  return update(now_ms, [&](OpenPayments& /*open*/) -> Result<void> {
+  return update(now_ms, [&](OpenPayments& open) -> Result<void> {
+    open.remove_note(id);
     std::optional<Payment> payment = TRY(find(id));
     if (!payment || payment->state == State::pending) return {};
     payment->note.clear();

@@ -27,7 +27,6 @@ class Store {
 
   Result<std::optional<Payment>> find(const std::string& id);
   Result<std::vector<Payment>> find_with_notes();  // Oldest first.
-  // Only a finished payment loses its note.
   Result<void> remove_note(const std::string& id, TimeMs now_ms);
   // Deletes some of the payments that finished before this time and have no note.
   Result<void> prune(TimeMs before_ms);

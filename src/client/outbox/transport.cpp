@@ -24,8 +24,15 @@ Response response_in(const sdk::JsonRpcClient& client, const simdjson::dom::elem
   return response;
 }
 
+// Proxies choose their own wording, so only the status in the transport's message identifies this error.
+bool is_too_large(const Result<std::string>& body) { return !body && body.error().text.contains("HTTP status 413"); }
+
 Response send_single(sdk::JsonRpcClient& client, const Request& request) {
+  constexpr std::int32_t kServerError = -32000;
   const auto body = client.post(sdk::request_text(request.method, request.params));
+  if (is_too_large(body))
+    return {std::unexpected(
+        Error{.code = Code::too_large, .text = "oversized data: " + body.error().text, .rpc_code = kServerError})};
   if (!body) return {body};
   simdjson::dom::parser parser;
   simdjson::dom::element root;
@@ -66,9 +73,10 @@ class Batcher {
       json.begin_object().key("jsonrpc").text("2.0").key("id").number(id).key("method").text(batch[id].method);
       json.key("params").raw(batch[id].params).end_object();
     }
-    const std::string body = TRY(client_.post(json.end_array().take()));
+    const auto body = client_.post(json.end_array().take());
+    if (!body && !is_too_large(body)) return pass(body);
     simdjson::dom::array items;
-    if (parse_document(parser_, body).get(items) != simdjson::SUCCESS) {
+    if (!body || parse_document(parser_, *body).get(items) != simdjson::SUCCESS) {
       count_max_ = batch.size() / 2;
       return fail(Code::bad_encoding, "{} did not answer a batch of {} requests", client_.url(), batch.size());
     }

@@ -6,6 +6,7 @@
 
 #include <csignal>
 #include <filesystem>
+#include <locale>
 #include <thread>
 
 #include "access/sdk/client.hpp"
@@ -57,7 +58,9 @@ class InterruptNotice {
 };
 
 std::string shell_word(const std::string& id) {
-  const auto is_plain = [](unsigned char c) { return std::isalnum(c) != 0 || std::string_view("-_.:/").contains(c); };
+  const auto is_plain = [](char c) {
+    return std::isalnum(c, std::locale::classic()) || std::string_view("-_.:/").contains(c);
+  };
   if (std::ranges::all_of(id, is_plain)) return id;
   std::string word = "'";
   for (const char c : id) word += c == '\'' ? std::string(R"('\'')") : std::string(1, c);
@@ -168,8 +171,10 @@ Result<Outcome> send_through_outbox(const outbox::Connect& connect, const KeyPai
   request.call = {order.to, order.value, order.input, order.abi, order.path};
   if (order.gas_limit_max != UINT64_MAX) request.call.gas_limit = order.gas_limit_max;
   request.digest = tracking.digest.value_or(outbox::digest_of(request.call));
-  auto [outbox, added] = TRY(store_payment(
+  auto stored = TRY(store_payment(
       {tracking.directory, address_of(key.suite, key.public_key), {connect}, signer_of(key)}, tracking, request));
+  Outbox& outbox = stored.first;
+  const outbox::Added& added = stored.second;
   const bool is_repeat = added.payment.state != State::pending;
   const Payment payment = is_repeat ? added.payment : TRY(drive(outbox, request.id, !has_id));
   if (payment.state > State::reverted || !payment.transaction) return std::unexpected(error_of(payment, has_id));

@@ -32,7 +32,10 @@ struct PoolQuestion {
   GroupHost::WaitingReply reply;
 };
 struct BodiesAdmitted {};  // Admission has passed everything that came before a request for bodies.
-struct HeadersReceived { NodeId from; SignedHeaders headers; };
+struct HeadersReceived {
+  NodeId from;
+  SignedHeaders headers;
+};
 struct LogsIndexed {
   std::optional<kv::WriteBatch> section;
 };  // none: nothing to write yet

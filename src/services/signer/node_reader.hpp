@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// Passes callers' read requests on to the nodes, on its own threads. It uses one node until that fails to respond.
+// Passes callers' read requests on to the nodes, on its own threads. It uses the node that last committed a
+// payment, until that fails to respond.
 #pragma once
 
 #include <atomic>
@@ -17,6 +18,7 @@ class NodeReader {
 
   // Thread-safe. If too many requests are waiting, it replies immediately with an error.
   void forward(outbox::Request request, rpc::Reply reply);
+  void prefer(std::size_t node_index) { node_index_ = node_index; }  // Thread-safe.
 
  private:
   rpc::Outcome ask(std::span<const outbox::Transport> nodes, const outbox::Request& request);

@@ -3,6 +3,7 @@
 #include "services/signer/payment_methods.hpp"
 
 #include "base/hex.hpp"
+#include "base/text_encoding.hpp"
 #include "client/outbox/responses.hpp"
 
 namespace hanse::signer {
@@ -13,34 +14,56 @@ using outbox::State;
 
 constexpr int kReverted = 3, kRefused = -32000, kOutcomeUnknown = -32002, kNotSent = -32003, kKeyReused = -32004;
 
-// Reads the members that Ethereum's transaction object lacks. An invalid key must not pass for a missing one.
-std::string read_text_member(rpc::Params& params, const std::string& object, const char* name) {
-  if (!outbox::has_member(object, name)) return "";
-  const auto text = outbox::read_text(object, fmt::format("/{}", name));
-  if (!text) params.refuse(fmt::format("invalid params: {} must be a string that is not empty", name));
-  return text.value_or("");
+// A misspelt or misplaced ID must not pass for a missing one, because a retry would then pay twice.
+std::string read_id(const std::string& object, const std::optional<std::string>& header_key, rpc::Params& params) {
+  constexpr std::string_view kMembers[] = {"from",
+                                           "to",
+                                           "value",
+                                           "data",
+                                           "input",
+                                           "gas",
+                                           "gasPrice",
+                                           "maxFeePerGas",
+                                           "maxPriorityFeePerGas",
+                                           "chainId",
+                                           "type",
+                                           "accessList",
+                                           "authorizationList",
+                                           "nonce",
+                                           "abi"};
+  std::optional<std::string> id;
+  for (const auto& [name, is_null] : outbox::members_of(object)) {
+    if (name == "idempotencyKey") id = outbox::read_text(object, "/idempotencyKey").value_or("");
+    else if (!is_null && std::ranges::count(kMembers, name) == 0)
+      params.refuse(
+          fmt::format("invalid params: unknown member {:.64}; the ID's member is idempotencyKey", printable(name)));
+  }
+  if (params.size() > 1) params.refuse("invalid params: idempotencyKey belongs in the transaction object");
+  if (header_key && params.in_batch())
+    params.refuse("invalid params: a batch cannot have an Idempotency-Key header; use idempotencyKey");
+  if (header_key && id && id != header_key)
+    params.refuse("invalid params: the Idempotency-Key header differs from idempotencyKey");
+  return id.value_or(header_key.value_or(outbox::random_id()));
 }
 
-PaymentRequest read_transaction(const Caller& caller, TransactionKind kind, std::string_view header_key,
-                                rpc::Params& params) {
+PaymentRequest read_transaction(const Caller& caller, TransactionKind kind,
+                                const std::optional<std::string>& header_key, rpc::Params& params) {
   rpc::TransactionParam param = params.transaction(0);
   if (!params.ok()) return {};
   const std::string object = params.json(0, "transaction");
   if (param.nonce) params.refuse("invalid params: leave out the nonce, because the signer assigns it");
   if (!param.call.authorizations.empty() || !param.call.access_list.empty())
     params.refuse("invalid params: the signer does not send access lists or EIP-7702 transactions");
-  std::string id = read_text_member(params, object, "idempotencyKey");
-  if (!header_key.empty() && (params.in_batch() || (!id.empty() && id != header_key)))
-    params.refuse(
-        "invalid params: in a batch, or if they differ, use idempotencyKey instead of the Idempotency-Key header");
-  if (id.empty()) id = header_key.empty() ? outbox::random_id() : std::string(header_key);
+  if (param.call.input.size() > kTransactionBytesMax)
+    params.refuse(fmt::format("invalid params: oversized data (limit {} bytes)", kTransactionBytesMax));
+  std::string id = read_id(object, header_key, params);
 
   const port::CallContract& call = param.call;
   const auto allowed = check_rights(caller, {.kind = kind, .sender = call.from, .to = call.to, .value = call.value});
   if (!allowed) params.refuse(allowed.error().text, kRefused);
   outbox::Payment payment{.id = std::move(id), .caller = caller.name};
   payment.call = {.to = call.to, .value = call.value, .input = std::move(param.call.input)};
-  payment.call.abi = read_text_member(params, object, "abi");
+  payment.call.abi = outbox::read_text(object, "/abi").value_or("");
   payment.call.gas_limit = call.gas_limit;
   payment.call.fee_max = param.gas_price ? param.gas_price : param.max_fee;
   payment.call.chain_id = call.chain_id;
@@ -55,7 +78,7 @@ bool is_payment_method(std::string_view method) {
 }
 
 PaymentRequest read_payment_request(const Caller& caller, TransactionKind kind, std::string_view method,
-                                    std::string_view header_key, rpc::Params& params) {
+                                    const std::optional<std::string>& header_key, rpc::Params& params) {
   PaymentRequest read;
   if (method == "eth_sendTransaction") {
     read = read_transaction(caller, kind, header_key, params);
@@ -81,9 +104,10 @@ rpc::Outcome render_payment(Kind kind, const Result<void>& result, const outbox:
     const Error& error = result.error();
     if (error.code == Code::not_found) return "null";
     if (error.code == Code::refused) return rpc::refuse(kRefused, error.text);
-    if (error.code == Code::in_use) return refuse(kKeyReused, "the key was already used for another payment");
-    return refuse(kOutcomeUnknown,
-                  fmt::format("the outcome is unknown: {}; repeat the request with the same key", error.text));
+    if (error.code == Code::in_use) return refuse(kKeyReused, error.text);
+    return refuse(
+        kOutcomeUnknown,
+        fmt::format("the outcome is unknown: {}; repeat the request with the same idempotency key", error.text));
   }
   if (kind != Kind::send) return to_json(payment);
   if (payment.state <= State::reverted && payment.transaction)

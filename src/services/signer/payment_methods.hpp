@@ -16,9 +16,9 @@ struct PaymentRequest {
   SenderRequest request;  // without its reply
 };
 
-// Records invalid parameters and missing permissions in `params`. `header_key` is the Idempotency-Key header, or empty.
+// Records invalid parameters and missing permissions in `params`. `header_key` is the Idempotency-Key header.
 PaymentRequest read_payment_request(const Caller& caller, TransactionKind kind, std::string_view method,
-                                    std::string_view header_key, rpc::Params& params);
+                                    const std::optional<std::string>& header_key, rpc::Params& params);
 
 rpc::Outcome render_payment(SenderRequest::Kind kind, const Result<void>& result, const outbox::Payment& payment);
 

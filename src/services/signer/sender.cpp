@@ -22,10 +22,11 @@ void raise_to(Counter& counter, std::uint64_t value) { counter.add(value - count
 
 }  // namespace
 
-Sender::Sender(outbox::Options options, std::size_t queue_count_max, Registry& metrics)
+Sender::Sender(outbox::Options options, std::size_t queue_count_max, Registry& metrics, NodeReader& reader)
     : options_(std::move(options)),
       queue_count_max_(queue_count_max),
       metrics_(metrics),
+      reader_(reader),
       thread_(std::bind_front(&Sender::run, this)) {}
 
 Sender::~Sender() {
@@ -89,7 +90,8 @@ Result<bool> Sender::run_round(std::list<Waiting>& arrived) {
     outbox_.emplace(std::move(opened));
   }
   TRY(store(arrived));
-  const auto progress = outbox_->advance();
+  auto progress = outbox_->advance();
+  if (progress.value_or(false)) reader_.prefer(outbox_->node_index());
   TRY(reply_to_finished());
 
   const std::string account = to_hex0x(options_.account);

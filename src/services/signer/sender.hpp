@@ -10,6 +10,7 @@
 
 #include "base/metrics.hpp"
 #include "client/outbox/outbox.hpp"
+#include "services/signer/node_reader.hpp"
 
 namespace hanse::signer {
 
@@ -27,7 +28,7 @@ struct SenderRequest {
 
 class Sender {
  public:
-  Sender(outbox::Options options, std::size_t queue_count_max, Registry& metrics);
+  Sender(outbox::Options options, std::size_t queue_count_max, Registry& metrics, NodeReader& reader);
   // Replies to every request that it still has.
   ~Sender();
 
@@ -51,6 +52,7 @@ class Sender {
   const outbox::Options options_;
   const std::size_t queue_count_max_;
   Registry& metrics_;
+  NodeReader& reader_;
 
   std::mutex mutex_;
   std::condition_variable_any wakeup_;

@@ -97,6 +97,22 @@ Result<Bytes> sign_for_caller(const KeyPair& key, Transaction tx) {
   });
 }
 
+std::optional<std::string> idempotency_header(const net::HttpRequest& request) {
+  for (const net::HttpField& field : request.fields)
+    if (net::equal_ignoring_case(field.name, "Idempotency-Key")) return field.value;
+  return std::nullopt;
+}
+
+// A batch may also contain payments, so a read that is too large must fail alone.
+rpc::Reply within_budget(std::shared_ptr<std::atomic<std::size_t>> used_bytes, rpc::Reply reply) {
+  static constexpr std::size_t kReadBytesMax = 25'000'000;
+  return [used_bytes = std::move(used_bytes), reply = std::move(reply)](rpc::Outcome outcome) mutable {
+    if ((*used_bytes += outcome ? outcome->size() : outcome.error().data.size()) > kReadBytesMax)
+      outcome = rpc::refuse(kNotSigned, fmt::format("the responses to one request exceed {} bytes", kReadBytesMax));
+    reply(std::move(outcome));
+  };
+}
+
 std::string_view token_of(const net::HttpRequest& request) {
   constexpr std::string_view kKeyPath = "/key/";
   return request.target.starts_with(kKeyPath) ? std::string_view(request.target).substr(kKeyPath.size())
@@ -189,7 +205,10 @@ Result<Bytes> Signer::Impl::sign_draft(const outbox::Draft& draft) {
     const std::lock_guard lock(callers_mutex);
     const auto caller = std::ranges::find(callers, draft.caller, &Caller::name);
     if (caller == callers.end()) return fail(Code::bad_request, "caller {} has been removed", draft.caller);
-    if (const auto allowed = check_rights(*caller, draft.tx); !allowed)
+    Transaction terms{.kind = draft.tx.kind, .sender = draft.tx.sender, .to = draft.tx.to, .value = draft.tx.value};
+    terms.gas_limit = draft.tx.gas_limit + (keys.at(terms.sender).device ? outbox::kDeviceMarkerGas : 0);
+    terms.gas_price = draft.tx.gas_price;
+    if (const auto allowed = check_rights(*caller, terms); !allowed)
       return fail(Code::bad_request, "{}", allowed.error().text);
   }
   return outbox::sign_uniquely(keys.at(draft.tx.sender), draft.tx);
@@ -220,14 +239,14 @@ void Signer::Impl::start_senders(const SignerConfig& config) {
     options.nodes.push_back(outbox::connector(url, sender.group, kNodeTimeoutMs));
   for (const auto& [account, key] : keys) {
     options.account = account;
-    senders.try_emplace(account, options, sender.queue_count_max, metrics);
+    senders.try_emplace(account, options, sender.queue_count_max, metrics, *reader);
   }
 }
 
 void Signer::Impl::dispatch(const Caller& caller, const net::HttpRequest& request, std::string_view method,
                             rpc::Params& params, rpc::Reply reply) {
   if (reader && is_payment_method(method)) {
-    auto [account, read] = read_payment_request(caller, sent_kind, method, request.field("Idempotency-Key"), params);
+    auto [account, read] = read_payment_request(caller, sent_kind, method, idempotency_header(request), params);
     if (!params.ok()) return reply(params.refusal());
     read.reply = [kind = read.kind, reply = std::move(reply)](const Result<void>& result,
                                                               const outbox::Payment& payment) mutable {
@@ -296,8 +315,13 @@ void Signer::Impl::serve_on_device_thread(Caller caller, net::HttpRequest reques
 }
 
 void Signer::Impl::serve(const Caller& caller, const net::HttpRequest& request, net::HttpReply reply) {
-  const rpc::JsonRpc rpc({.batch_count_max = kBatchCountMax},
-                         std::bind_front(&Impl::dispatch, this, std::cref(caller), std::cref(request)));
+  const auto read_bytes = std::make_shared<std::atomic<std::size_t>>();  // shared with the reads' replies
+  const rpc::JsonRpc rpc({.batch_count_max = kBatchCountMax, .batch_reply_bytes_max = SIZE_MAX},
+                         [&](std::string_view method, rpc::Params& params, rpc::Reply done) {
+                           dispatch(
+                               caller, request, method, params,
+                               is_read_method(method) ? within_budget(read_bytes, std::move(done)) : std::move(done));
+                         });
   rpc.handle(request.body, [reply = std::move(reply)](std::string body) mutable {
     reply({.fields = kCrossOrigin, .body = std::move(body)});
   });

@@ -30,6 +30,9 @@ export async function signer(chain) {
     const [method, fields] = service.payment('d', payee(1));
     assert.deepEqual(await outcomes([service.payment('c', payee(1)), [method, { ...fields, nonce: '0x5' }],
       [method, { ...fields, idempotencyKey: 7 }], [method, { from: service.account, data: kReverts }]]), [-32003, -32602, -32602, 3]);
+    const unnamed = service.payment(undefined, payee(1))[1];
+    assert.deepEqual(await outcomes([[method, { ...unnamed, idempotency_key: 'd' }], [method, { ...unnamed, idempotencyKey: null }],
+      [method, unnamed, { idempotencyKey: 'd' }]]), [-32602, -32602, -32602]);
     assert.deepEqual(await outcomes([service.payment('e', payee(2)), service.payment('f', payee(1), 11), ['eth_blockNumber']], limited),
       [-32000, -32000, -32000]);
     assert(readFileSync(join(service.dir, 'signed.log'), 'utf8').includes(hash));
