@@ -261,7 +261,7 @@ void Clients::submit(Client& client, const Sent& sent) {
          [this, alive, node = *node, number = client.number, sent](Result<Hash> reply) {
            if (!alive()) return;
            submitted(number, sent.hash, reply);
-           if (reply && *reply == sent.hash) check_remembered(node, number, sent, 3);
+           if (reply && *reply == sent.hash && !clients_[number].rogue) check_remembered(node, sent, 3);
          });
   at.ask(port::WaitReceipt{sent.hash, kReceiptMs}, [this, alive, node = *node,
                                                     number = client.number](Result<port::TransactionView> reply) {
@@ -276,24 +276,23 @@ void Clients::submit(Client& client, const Sent& sent) {
 
 // Every answer of a node includes a transaction that it has accepted, also while its block is being written. Only one
 // seed in five asks, and only if nothing can make the pool drop the transaction.
-void Clients::check_remembered(NodeNumber node, std::size_t number, const Sent& sent, int repeats) {
+void Clients::check_remembered(NodeNumber node, const Sent& sent, int repeats) {
   const Plan& plan = world_.plan();
-  const Client& client = clients_[number];
   if (plan.seed % 5 != 1 || plan.is_governed() || plan.load.change_percent > 0) return;
-  if (client.rogue || client.kind != TransactionKind::web3) return;
+  if (sent.encoded.kind != TransactionKind::web3) return;
   Node& at = *world_.nodes()[node];
-  const auto row = at.host().view()->get(state::account_key(addresses_[number]));
+  const auto row = at.host().view()->get(state::account_key(sent.sender));
   if (!row || !*row || tars::decode<state::Account>(**row).value().nonce < sent.nonce) return;
   const auto alive = [&at, life = at.life()] { return at.up() && at.life() == life; };
   at.ask(port::GetTransaction{sent.hash}, [this, alive, node, sent](Result<port::TransactionView> found) {
     if (alive() && !found && found.error().code == Code::not_found)
       world_.violations().add("accepted", "node {} does not know {}", node, to_hex(sent.hash).substr(0, 8));
   });
-  at.ask(port::GetAccount{addresses_[number]}, [=, this](Result<port::GetAccount::Reply> account) {
+  at.ask(port::GetAccount{sent.sender}, [=, this](Result<port::GetAccount::Reply> account) {
     if (!alive() || !account) return;
     if (account->pending_nonce <= sent.nonce)
       world_.violations().add("accepted", "node {} offers the accepted nonce {} again", node, sent.nonce);
-    if (repeats > 0) check_remembered(node, number, sent, repeats - 1);
+    if (repeats > 0) check_remembered(node, sent, repeats - 1);
   });
 }
 
@@ -366,7 +365,7 @@ Clients::Sent Clients::sign(const Client& client, const Transaction& tx) const {
   Bytes bytes = tx.kind == TransactionKind::web3
                     ? sign_web3_transaction(client.key, tx)
                     : sign_native_transaction(client.key, tx, config.chain_id, config.group_id);
-  Sent sent{{tx.kind, std::move(bytes)}, {}, world_.schedule().now(), tx.nonce};
+  Sent sent{{tx.kind, std::move(bytes)}, {}, world_.schedule().now(), addresses_[client.number], tx.nonce};
   sent.hash = decode_transaction(config.suite, sent.encoded.kind, sent.encoded.bytes)->hash;
   return sent;
 }

@@ -34,6 +34,7 @@ class Clients {
     EncodedTransaction encoded;
     Hash hash;
     TimeUs at = 0;
+    Address sender;
     std::uint64_t nonce = 0;
   };
   struct Client {
@@ -58,7 +59,7 @@ class Clients {
   void send_overdue(Client& client);
   void submit(Client& client, const Sent& sent);
   void submitted(std::size_t client, const Hash& hash, const Result<Hash>& reply);
-  void check_remembered(NodeNumber node, std::size_t client, const Sent& sent, int repeats);
+  void check_remembered(NodeNumber node, const Sent& sent, int repeats);
   void told(std::size_t client, const Hash& hash);
   std::shared_ptr<const ledger::LedgerView> newest_view() const;
   void check_proof(NodeNumber node, const ledger::LedgerView& view, const Address& address,
