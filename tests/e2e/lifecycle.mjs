@@ -188,7 +188,7 @@ async function mistakes() {
   const waiting = [0, 1, 2].map(() => deploy(1, 'odd').catch(wordsOf));
   await eventually('three clients wait', async () => await rpc(chain.native(1), 'getPendingTxSize', 'odd', '') === 3);
   await group('remove', chain.dir, 'odd');
-  for (const said of await Promise.all(waiting)) assert(/accepted, but (group odd (was|is) stopped|no node is available for group odd)/.test(said), `a client heard ${said}`);
+  for (const said of await Promise.all(waiting)) assert(/outcome is unknown: .*group odd.* may still be executed/.test(said), `a client heard ${said}`);
   await refused(/group recover/, group('start', chain.dir, 'odd'));
   await refused(/group recover/, group('join', folder(1), genesis));
   await refused(/different genesis.*delete/, group('join', folder(0), genesis));

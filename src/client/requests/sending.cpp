@@ -171,8 +171,9 @@ Result<Outcome> send_through_outbox(const outbox::Connect& connect, const KeyPai
   request.call = {order.to, order.value, order.input, order.abi, order.path};
   if (order.gas_limit_max != UINT64_MAX) request.call.gas_limit = order.gas_limit_max;
   request.digest = tracking.digest.value_or(outbox::digest_of(request.call));
-  auto stored = TRY(store_payment(
-      {tracking.directory, address_of(key.suite, key.public_key), {connect}, signer_of(key)}, tracking, request));
+  outbox::Options options{tracking.directory, address_of(key.suite, key.public_key), {connect}};
+  options.sign = signer_of(key);
+  auto stored = TRY(store_payment(std::move(options), tracking, request));
   Outbox& outbox = stored.first;
   const outbox::Added& added = stored.second;
   const bool is_repeat = added.payment.state != State::pending;

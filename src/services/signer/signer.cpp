@@ -107,7 +107,8 @@ std::optional<std::string> idempotency_header(const net::HttpRequest& request) {
 rpc::Reply within_budget(std::shared_ptr<std::atomic<std::size_t>> used_bytes, rpc::Reply reply) {
   static constexpr std::size_t kReadBytesMax = 25'000'000;
   return [used_bytes = std::move(used_bytes), reply = std::move(reply)](rpc::Outcome outcome) mutable {
-    if ((*used_bytes += outcome ? outcome->size() : outcome.error().data.size()) > kReadBytesMax)
+    *used_bytes += outcome ? outcome->size() : outcome.error().data.size();
+    if (*used_bytes > kReadBytesMax)
       outcome = rpc::refuse(kNotSigned, fmt::format("the responses to one request exceed {} bytes", kReadBytesMax));
     reply(std::move(outcome));
   };
