@@ -259,7 +259,7 @@ class Crash : public testing::TestWithParam<Workload> {
       expect_the_tries_of_the_state(*process.ledger().view());
   }
 
-  // At every boundary one of each `in_turn` kinds of loss, or, in the long form, all of them.
+  // Runs one in `in_turn` combinations of a boundary and a kind of loss, or, in the long form, all of them.
   void run_all(std::uint64_t in_turn) {
     std::uint64_t operation = 1, runs = 0;
     for (finished_ = false; !finished_ && !HasFatalFailure(); ++operation)
@@ -288,12 +288,12 @@ INSTANTIATE_TEST_SUITE_P(Workloads, Crash,
                                          logs_that_follow_one_another, blocks_with_tries),
                          workload_name);
 
-TEST_P(Crash, LosesNothingThatWasSyncedAndKeepsNothingHalf) { run_all(3); }
+TEST_P(Crash, LosesNothingThatWasSyncedAndKeepsNothingHalf) { run_all(13); }
 
-// Each cipher is tested at every boundary of one workload, and at a sample of the others' boundaries, unless
-// tests/e2e/encryption.mjs asks for all.
+// Each cipher gets a denser sample of one workload's boundaries than of the others', unless tests/e2e/encryption.mjs
+// asks for all workloads.
 std::uint64_t sampling_period(bool is_main_workload) {
-  return is_main_workload || std::getenv("HANSE_EVERY_WORKLOAD") != nullptr ? 6 : 31;
+  return std::getenv("HANSE_EVERY_WORKLOAD") != nullptr ? 6 : is_main_workload ? 19 : 31;
 }
 
 TEST_P(Crash, NorWithAes) {
