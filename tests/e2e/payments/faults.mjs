@@ -61,7 +61,7 @@ function faultsOf(chain, signers, below) {
  * @param {Signer} signer @param {string[]} ids @param {Map<string, string | null>} outcomes @param {(bound: number) => number} below
  */
 async function settle(signer, ids, outcomes, below) {
-  for (let open = ids; open.length > 0; open = ids.filter(id => !outcomes.has(id) || below(20) === 0)) {
+  for (let open = ids; open.length > 0; open = open.filter(id => !outcomes.has(id) || below(20) === 0)) {
     const asked = open.flatMap(id => (below(10) === 0 ? [id, id] : [id]));
     const cancelled = below(4) === 0 ? asked.filter(() => below(10) === 0) : [];
     const cancel = () => signer.batch(cancelled.map(id => ['hanse_cancelPayment', signer.account, id]));
