@@ -38,6 +38,12 @@ struct Caveats {
   std::vector<std::string> doubts;  // Each says what may be missing, and how to remove the doubt.
 };
 
+// Addresses are in lower-case hex with 0x. At least one is set.
+struct BalanceQuery {
+  std::string token;    // an ERC-20 token; empty for the chain's coin
+  std::string account;  // empty for the token's total supply
+};
+
 class Ledger {
  public:
   virtual ~Ledger() = default;
@@ -58,6 +64,11 @@ class Ledger {
   virtual Caveats caveats(const exporter::Table& /*table*/, bool /*has_end*/) const { return {}; }
   // Returns the decimals of a token that has a transfer in `block`, or nothing if they are unknown.
   virtual Result<std::optional<int>> token_decimals(const std::string& address, std::int64_t block) = 0;
+  // Returns the balance after `block`, as a decimal integer of the smallest unit. It is zero before the token exists.
+  // Fails if the ledger cannot tell.
+  virtual Result<std::string> balance(const BalanceQuery& /*query*/, std::int64_t /*block*/) {
+    return fail(Code::not_supported, "this ledger has no balances");
+  }
 };
 
 }  // namespace hanse::reconcile

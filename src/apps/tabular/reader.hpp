@@ -47,6 +47,8 @@ struct Cell {
   std::string_view text;  // valid UTF-8
   // True if the value is repeated from the top cell of a vertically merged range. Do not add such an amount again.
   bool is_merged = false;
+  // The literal text that a workbook's number format shows with this number, such as "$", "USD" or "€ Dr".
+  std::string_view unit;
 };
 
 struct Row {
