@@ -65,7 +65,7 @@ TEST_F(Statements, ReadCamtWithPrefixesReversalsAndDeclaredEncodings) {
                 "<c:Sts><c:Cd>BOOK</c:Cd></c:Sts><c:BookgDt><c:Dt>2026-01-02+01:00</c:Dt></c:BookgDt><c:NtryDtls>"
                 "<c:TxDtls><c:RltdPties><c:Cdtr><c:Pty><c:Nm>Pawe\xB3 &amp; <![CDATA[<Co>]]></c:Nm></c:Pty></c:Cdtr>"
                 "</c:RltdPties></c:TxDtls></c:NtryDtls></c:Ntry></c:Ntfctn></c:BkToCstmrDbtCdtNtfctn></c:Document>"),
-      "2026-01-02|1.5|PLN|Paweł & <Co>|booked|true");
+      "2026-01-02|1.5|PLN|Paweł & <Co>|booked|true|2026-01-02");
 }
 
 TEST_F(Statements, ExcludePendingEntriesUnlessTheRulesFilterTheStatus) {
@@ -116,7 +116,7 @@ TEST_F(Statements, SplitABatchOnlyIfItsDetailsAddUp) {
   statement.is_other_dialect = true;
   EXPECT_EQ(run(statement.camt()), "matched 2:2, not_data 1:0");
   EXPECT_EQ(run(replaced(statement.camt(), ">2.50<", ">2.51<")), "only_in_file 1:0, only_on_chain 0:2, not_data 1:0");
-  EXPECT_TRUE(has_note("kept as one row"));
+  expect_text(first_row(replaced(statement.camt(), ">2.50<", ">2.51<")), "|2026-01-01|true");
 }
 
 TEST_F(Statements, AttributeAnEntryToItsOnlyDetailUnlessThatIsPartOfABatch) {
@@ -129,7 +129,7 @@ TEST_F(Statements, AttributeAnEntryToItsOnlyDetailUnlessThatIsPartOfABatch) {
   const std::string half = "<Amt Ccy='EUR'>0.50</Amt>";
   EXPECT_TRUE(has_reference("", ""));
   EXPECT_TRUE(has_reference("", half + "<Chrgs></Chrgs>"));
-  EXPECT_FALSE(has_reference("", half));
+  EXPECT_TRUE(has_reference("", half));
   EXPECT_FALSE(has_reference("<Btch><NbOfTxs>3</NbOfTxs></Btch>", ""));
 }
 
@@ -161,7 +161,7 @@ TEST_F(Statements, ReadTheDialectsOfMt940AndBai2) {
     return first_row(fmt::format(":20:1\n:25:K\n:60F:C260101EUR1,\n:61:{}\n:62F:C260101EUR0,\n-", entry));
   };
   EXPECT_EQ(mt940("2601011231RCR1,NTRFNONREF//B\n:86:166?20EREF+E?21SVWZ+Re  \n?22nt?31DE1?32Ann"),
-            "2025-12-31|2026-01-01|-1|EUR|E|B|Ann|DE1|Rent|NTRF|booked|true|K|1");
+            "2025-12-31|2026-01-01|-1|EUR|E|B|Ann|DE1|Rent|NTRF|booked|true|K|1|2025-12-31");
   expect_text(mt940("260101D1,NTRFEREF\n:86:/EREF/E//CNTP/NL1/INGBNL2A/A\nnn//"), "|-1|EUR|E|Ann|NL1|");
   expect_text(mt940("260101X1,NTRF"), "is not an entry|unreadable");
   expect_text(first_row(replaced(statement.bai2(), "EUR", "JPY")), "|100|JPY|A|B1|Rent, May|");
@@ -219,7 +219,7 @@ TEST_F(BankFiles, MayBeZippedOrHaveSeveralSheets) {
   EXPECT_EQ(run(read("book.xlsx"), "[file]\nsheets=X,A"), "only_in_file 1:0, only_on_chain 0:1, matched 1:1");
 }
 
-TEST_F(BankFiles, AreInDoubtIfAnUnreadSheetHasPayments) {
+TEST_F(BankFiles, AreInDoubtIfAnUnreadSheetHasNumbers) {
   const auto run_with = [&](const std::vector<TextRow>& second, const std::string& rules = "") {
     auto writer = tabular::XlsxWriter::create(path("book.xlsx")).value();
     for (const auto& rows : {std::vector<TextRow>{{"Ref", "Amount"}, {"A", "1"}, {"B", "-2.5"}}, second}) {
@@ -234,8 +234,8 @@ TEST_F(BankFiles, AreInDoubtIfAnUnreadSheetHasPayments) {
   EXPECT_FALSE(run_with({{"Amount", "Ref"}, {"9", "X"}}));
   EXPECT_FALSE(run_with({{"2026-01-02", "Rent", "9.50"}}));
   EXPECT_TRUE(run_with({{"X", "9"}}, "[file]\nsheet=Data"));
-  EXPECT_TRUE(run_with({{"Ref", "Amount"}, {"Total", "0"}}));
-  EXPECT_TRUE(run_with({{"Customer", "4711"}, {"Created", "2026-02-01"}, {"Closing balance", "8.50"}}));
+  EXPECT_FALSE(run_with({{"Closing balance", "8.50"}}));
+  EXPECT_TRUE(run_with({{"Customer", "Acme"}, {"Created", "2026-02-01"}}));
 }
 
 TEST_F(BankFiles, MayHaveOverpunchedSigns) {
@@ -309,7 +309,7 @@ TEST_F(BankFiles, AreFilteredByRangesPatternsAndQuotedValues) {
     EXPECT_EQ(run(csv, rules), only_a) << rules;
   EXPECT_EQ(run(csv, "[file.only]\nMemo >= 5"), "matched 2:2");
   EXPECT_EQ(run(csv, "[chain.except]\ncents >= 1.01\ncents <= -2.5"), "only_in_file 1:0, matched 1:1, excluded 0:1");
-  EXPECT_TRUE(has_note("by the filter on cents: 1, with the sum -2.5."));
+  EXPECT_EQ(bridge(kChain), "only_in_file 0, matched 1, excluded: by the filter on cents -2.5, Net movement -1.5");
 }
 
 TEST_F(BankFiles, KeepAnAcceptedRowWhenItMoves) {

@@ -56,7 +56,32 @@ Result<CarryOver> CarryOver::open(const Rules& rules, const Options& options) {
   state.run_ = {.from_ms = *from_ms, .to_ms = *to_ms, .genesis = options.genesis, .layout = layout_of(rules)};
   state.times_of_interest_ = {*from_ms, *to_ms};
   TRY(state.select_earlier_runs(options.may_rewind));
+  if (!state.earlier_.empty()) TRY(state.load_standing());
   return state;
+}
+
+Result<void> CarryOver::load_standing() {
+  TRY(file_.read(earlier_.back(), StateFile::List::statements, [&](std::string_view item) {
+    statements_.push_back(unpack_statement(item));
+    return Result<void>();
+  }));
+  TRY(file_.read(earlier_.back(), StateFile::List::standing, [&](std::string_view item) {
+    standing_ = {Amount::parse(unpack_text(item)).value_or(Amount()), std::string(unpack_text(item)),
+                 unpack<std::uint64_t>(item)};
+    return Result<void>();
+  }));
+  if (standing_.first_doubt.empty()) return {};
+  const std::string id = fmt::format("d{:014x}", standing_.doubt_digest >> 8);
+  if (const auto reason = rules_.accepted.find(id); reason != rules_.accepted.end()) {
+    caveats_.notes.push_back(fmt::format("The doubts of earlier runs are accepted: {}", printable(reason->second)));
+    standing_ = {standing_.accepted};
+  } else {
+    carried_doubt_ = fmt::format(
+        "{} Fix that, and repeat the periods since then with --rewind. To accept the doubts of all earlier runs, add "
+        "{} = REASON to [accepted].",
+        standing_.first_doubt, id);
+  }
+  return {};
 }
 
 Result<void> CarryOver::select_earlier_runs(bool may_rewind) {
@@ -77,7 +102,7 @@ Result<void> CarryOver::select_earlier_runs(bool may_rewind) {
                 "runs since then and their open rows",
                 format(latest.from_ms));
   if (const auto count = std::erase_if(earlier_, [&](const StoredRun& run) { return run.from_ms >= run_.from_ms; }))
-    notes_.push_back(fmt::format("This run replaces {} earlier {}.", count, count == 1 ? "run" : "runs"));
+    caveats_.notes.push_back(fmt::format("This run replaces {} earlier {}.", count, count == 1 ? "run" : "runs"));
   if (earlier_.empty()) return {};
   const StoredRun& previous = earlier_.back();
   run_.number = previous.number + 1;
@@ -94,7 +119,7 @@ Result<void> CarryOver::select_earlier_runs(bool may_rewind) {
         "the period starts within an earlier run; use --from {} to replace that run, or --from {} to continue it",
         format(previous.from_ms), format(previous.to_ms));
   if (previous.to_ms < run_.from_ms)
-    notes_.push_back(
+    caveats_.notes.push_back(
         fmt::format("The previous run ended at {}; the blocks since then are included.", format(previous.to_ms)));
   return {};
 }
@@ -133,15 +158,19 @@ Result<void> CarryOver::scan(Ledger& ledger, const exporter::TablePtr& table, Bl
   return scan_since(std::nullopt, {previous.last_block + 1, blocks.last});
 }
 
-void CarryOver::add_file_record(Record record) {
+void CarryOver::add_file_record(Record record, std::string_view exclusion) {
   extend(times_of_interest_, record.time().first_ms);
-  file_records_.add(record.bytes());
+  std::string item;
+  pack_text(item, exclusion);
+  file_records_.add(item.append(record.bytes()));
 }
 
 // If periods do not overlap, only a row that an earlier file listed ahead of its period can be a repeat.
 bool CarryOver::may_be_repeated(Record record) const {
   const std::int64_t boundary_ms = earlier_.back().to_ms;
-  return run_.from_ms < boundary_ms || (record.has(kHasTime) && record.time().first_ms >= boundary_ms);
+  if (run_.from_ms < boundary_ms) return true;
+  return record.has(kHasTime) && record.time().first_ms >= boundary_ms &&
+         rules_.file.overlap != FileOptions::Overlap::keep;
 }
 
 bool CarryOver::should_be_repeated(Record carried) const {
@@ -149,19 +178,20 @@ bool CarryOver::should_be_repeated(Record carried) const {
          carried.time().last_ms < earlier_.back().to_ms;
 }
 
-void CarryOver::add_fingerprint(Record record, std::int8_t weight) {
+void CarryOver::add_fingerprint(Record record, std::string_view exclusion, std::int8_t weight) {
   if (rules_.time.file_column.empty()) return;
   extend(run_.file_times, record.time().first_ms);
   std::string item;
-  pack(item, record.fingerprint());
+  pack(item, repeat_key(record, exclusion));
   pack(item, weight);
   fingerprints_.add(item);
 }
 
-Result<Tallies> CarryOver::merge(const Admit& admit, Results& results) {
+Result<Tallies> CarryOver::merge(const History& history, const RecordVisitor& admit, Results& results) {
   Sorter sorter(rules_.sorter_bytes());
   bool has_overlap = false;
   for (const StoredRun& run : earlier_) {
+    if (!history.may_repeat_earlier_runs) break;
     if (run.file_times.last_ms < times_of_interest_.first_ms || run.file_times.first_ms > times_of_interest_.last_ms)
       continue;
     has_overlap = true;
@@ -172,12 +202,14 @@ Result<Tallies> CarryOver::merge(const Admit& admit, Results& results) {
     }));
   }
   TRY(file_records_.for_each([&](std::string_view item) {
-    const Record record(item);
+    std::string_view rest = item;
+    const std::string_view exclusion = unpack_text(rest);
+    const Record record(rest);
     if (has_overlap && may_be_repeated(record)) {
-      add_repeat_item(sorter, record.fingerprint(), RepeatItem::new_record, item);
+      add_repeat_item(sorter, repeat_key(record, exclusion), RepeatItem::new_record, item);
     } else {
-      add_fingerprint(record, 1);
-      admit(record);
+      add_fingerprint(record, exclusion, 1);
+      admit(record, exclusion);
     }
     return Result<void>();
   }));
@@ -187,18 +219,27 @@ Result<Tallies> CarryOver::merge(const Admit& admit, Results& results) {
   TRY(file_.read(earlier_.back(), StateFile::List::open_rows, [&](std::string_view item) {
     const Record record(item);
     carried[record.side()] += {1, record.amount()};
-    if (should_be_repeated(record)) {
+    if (history.may_repeat_earlier_runs && should_be_repeated(record)) {
       add_repeat_item(sorter, record.fingerprint(), RepeatItem::carried_record, item);
     } else {
-      admit(record);
+      admit(record, "");
     }
     return Result<void>();
   }));
   TRY(resolve_repeats(sorter, admit, results));
+  const std::uint64_t repeat_count = results.total_of(RowClass::already_reconciled)[kFile].rows;
+  const auto has_carried_balance = [](const Statement& statement) { return statement.closing.has_value(); };
+  const bool is_proved = history.is_checked && std::ranges::any_of(statements_, has_carried_balance);
+  if (repeat_count > 0 && run_.from_ms >= earlier_.back().to_ms && !is_proved &&
+      rules_.file.overlap == FileOptions::Overlap::report)
+    caveats_.doubts.push_back(fmt::format(
+        "rows were taken for repeats, because an earlier file listed identical rows ahead of its period: {}. Set "
+        "[file] overlap = skip if the files overlap, or keep if these are separate payments.",
+        repeat_count));
   return carried;
 }
 
-Result<void> CarryOver::resolve_repeats(Sorter& sorter, const Admit& admit, Results& results) {
+Result<void> CarryOver::resolve_repeats(Sorter& sorter, const RecordVisitor& admit, Results& results) {
   std::uint64_t current = 0;
   std::int64_t missing = 0;  // the earlier rows with this fingerprint that the file has not repeated
   return sorter.for_each([&](std::string_view item) {
@@ -208,28 +249,50 @@ Result<void> CarryOver::resolve_repeats(Sorter& sorter, const Admit& admit, Resu
     }
     const auto kind = static_cast<RepeatItem>(unpack<std::uint8_t>(item));
     const bool is_new = kind == RepeatItem::new_record;
+    const std::string_view exclusion = is_new ? unpack_text(item) : "";
+    const Record record(item);
     if (kind == RepeatItem::weight) {
       missing += peek<std::int8_t>(item);
     } else if (missing > 0) {
       --missing;
-      if (!is_new) add_fingerprint(Record(item), -1);
-      results.add(is_new ? RowClass::already_reconciled : RowClass::withdrawn, Record(item));
+      if (!is_new) add_fingerprint(record, "", -1);
+      if (!exclusion.empty()) results.add_repeat(record, "repeats a row of an earlier run");
+      else results.add(is_new ? RowClass::already_reconciled : RowClass::withdrawn, record);
     } else {
-      if (is_new) add_fingerprint(Record(item), 1);
-      admit(Record(item));
+      if (is_new) add_fingerprint(record, exclusion, 1);
+      admit(record, exclusion);
     }
     return Result<void>();
   });
 }
 
-Result<void> CarryOver::commit(Results& results, std::string_view file_name) {
-  Spool open_rows(rules_.spool_bytes());
+Result<void> CarryOver::commit(Results& results, const History& history, std::string_view doubt,
+                               std::string_view file_name) {
+  Spool open_rows(rules_.spool_bytes()), statements(rules_.spool_bytes()), standing(rules_.spool_bytes());
   TRY(results.for_each([&](const Line& line) {
     for (const Record record : line.records)
       if (record && carries_over(line.row_class)) open_rows.add(record.as_carried(file_name));
     return Result<void>();
   }));
-  return file_.commit(run_, open_rows, fingerprints_);
+  for (const Account& account : history.accounts)
+    if (!rules_.file.has_separate_accounts) statements.add(pack_statement(account.latest));
+  const Tallies& accepted = results.total_of(RowClass::accepted);
+  standing_.accepted += accepted[kFile].sum - accepted[kChain].sum;
+  if (!doubt.empty()) {
+    const std::string text =
+        fmt::format("the run from {} left a doubt: {}", rules_.zone.format({run_.from_ms, run_.from_ms}), doubt);
+    standing_.doubt_digest = stable_hash(text, standing_.doubt_digest);
+    if (standing_.first_doubt.empty()) standing_.first_doubt = text;
+  }
+  std::string item;
+  pack_text(item, standing_.accepted.to_text());
+  pack_text(item, standing_.first_doubt);
+  pack(item, standing_.doubt_digest);
+  standing.add(item);
+  return file_.commit(run_, {{StateFile::List::open_rows, open_rows},
+                             {StateFile::List::fingerprints, fingerprints_},
+                             {StateFile::List::statements, statements},
+                             {StateFile::List::standing, standing}});
 }
 
 }  // namespace hanse::reconcile

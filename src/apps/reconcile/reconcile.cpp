@@ -7,6 +7,7 @@
 #include "apps/reconcile/carry_over.hpp"
 #include "apps/reconcile/matching/accepted_rows.hpp"
 #include "apps/reconcile/matching/matcher.hpp"
+#include "apps/reconcile/report/balance_proof.hpp"
 #include "apps/reconcile/report/line_format.hpp"
 #include "apps/reconcile/report/report_file.hpp"
 #include "apps/reconcile/sides/chain_records.hpp"
@@ -59,16 +60,20 @@ class Reconciliation {
     summary_.blocks = TRY(state_ ? state_->find_blocks(ledger_, table) : find_blocks(table));
     TRY(read_sides(table));
     summary_.add(ledger_.caveats(*table, period_.to_ms || request_.to_block));
-    if (outside_period_count_ > 0 && outside_period_count_ == dated_row_count_)
+    if (outside_period_count_ > 0 && dated_row_count_ == 0)
       return fail(Code::bad_request,
                   "nothing to compare: the file's rows are all dated outside the period; check --from and --to");
-    if (state_) summary_.carried = TRY(state_->merge([&](Record record) { admit(record); }, results_));
+    if (state_) {
+      summary_.carried = TRY(state_->merge(history_, std::bind_front(&Reconciliation::admit, this), results_));
+      summary_.add(state_->caveats());
+    }
     TRY(accepted_.finish([&](Record record) { add_to_matching(record); }));
     TRY(match_records(rules_, std::exchange(records_, Spool(0)), results_));
     TRY(complete_summary());
+    const std::string lasting_doubt = TRY(prove_balances());
     if (!request_.proof_directory.empty()) TRY(write_proofs());
     if (!reports_.empty()) TRY(write_reports());
-    if (state_ && !request_.is_dry_run) TRY(state_->commit(results_, summary_.file_name));
+    if (state_ && !request_.is_dry_run) TRY(state_->commit(results_, history_, lasting_doubt, summary_.file_name));
     return summary_;
   }
 
@@ -116,7 +121,6 @@ class Reconciliation {
   Result<void> open_state() {
     state_.emplace(
         TRY(CarryOver::open(rules_, {period_, summary_.ledger.genesis, request_.may_rewind, request_.is_dry_run})));
-    std::ranges::copy(state_->notes(), std::back_inserter(summary_.notes));
     if (request_.is_dry_run) summary_.notes.emplace_back("This is a dry run, so the state file is unchanged.");
     return {};
   }
@@ -137,7 +141,7 @@ class Reconciliation {
   Result<void> read_sides(const exporter::TablePtr& table) {
     const std::int64_t end_ms = period_.to_ms.value_or(0);
     auto chain = TRY(ChainRecordReader::create(*table, rules_, end_ms));
-    FileSide files(sources_, rules_);
+    FileSide files(sources_, rules_, state_ ? state_->statements() : std::vector<Statement>());
     TRY(files.prepare());
     summary_.file_sha256 = TRY(sha256_of_file(request_.file));
     for (const std::string& path : request_.more_files) summary_.file_sha256 += ", " + TRY(sha256_of_file(path));
@@ -155,14 +159,19 @@ class Reconciliation {
     };
     const auto visit_repeated = [&](Record record, std::string_view detail) {
       summary_.read[kFile] += {1, record.amount()};
-      results_.add(RowClass::excluded, record, detail);
+      results_.add_repeat(record, detail);
     };
-    TRY(files.read({chain.has_intact_long_ids(), end_ms, visit, visit_other}, visit_repeated));
+    // With a state file, a row dated after the period must carry over, because the next file may not repeat it.
+    Period compared = state_ ? Period{.from_ms = state_->start_ms()} : period_;
+    if (rules_.time.includes_outside_period) compared = {};
+    history_ =
+        TRY(files.read({chain.has_intact_long_ids(), compared, period_.to_ms, visit, visit_other}, visit_repeated));
     CHECK(summary_.read[kFile].rows == files.row_count());
     summary_.file_format = files.describe_formats();
     summary_.add(files.caveats());
     summary_.add(chain.caveats());
-    check_statement_days(files.statements());
+    summary_.add(history_.caveats);
+    check_statement_days(history_.stated_days);
     if (rules_.amount.chain_column.empty())
       summary_.notes.emplace_back("The rules have no [amount], so amounts are not compared.");
     else if (rules_.amount.checks_decimals) TRY(check_decimals(chain));
@@ -189,12 +198,12 @@ class Reconciliation {
   }
 
   // Many banks send no statement for a day without entries, so statements may cover only a part of the period.
-  void check_statement_days(const StatementFindings& statements) {
-    if (statements.first_day.empty()) return;
-    const std::int64_t start_ms = parse_unambiguous_time(statements.first_day)->in_zone(rules_.zone).first_ms;
-    const std::int64_t end_ms = parse_unambiguous_time(statements.last_day)->in_zone(rules_.zone).last_ms + 1;
+  void check_statement_days(const DaySpan& covered) {
+    if (covered.is_empty()) return;
+    const std::int64_t start_ms = covered.in_zone(rules_.zone).first_ms,
+                       end_ms = covered.in_zone(rules_.zone).last_ms + 1;
     const std::int64_t from_ms = period_.from_ms.value_or(start_ms), to_ms = period_.to_ms.value_or(end_ms);
-    const std::string days = fmt::format("{} to {}", statements.first_day, statements.last_day);
+    const std::string days = covered.to_text();
     if ((end_ms <= from_ms || start_ms >= to_ms) && dated_row_count_ == 0)
       summary_.add(
           {.doubts = {"the statements cover " + days + ", which is outside the period. Check --from and --to."}});
@@ -203,32 +212,29 @@ class Reconciliation {
                                ", so the bank's entries on other days are unknown.");
   }
 
-  bool is_outside_period(Record record) const {
-    if (record.side() == kChain || !record.has(kHasTime) || rules_.time.includes_outside_period) return false;
-    // A row dated after the period must carry over, because the next file may not repeat it.
-    if (state_) return record.time().last_ms < state_->start_ms();
-    const std::int64_t start_ms = period_.from_ms.value_or(INT64_MIN);
-    return record.time().last_ms < start_ms || record.time().first_ms >= period_.to_ms.value_or(INT64_MAX);
-  }
-
   void add_record(Record record, std::string_view exclusion) {
     summary_.read[record.side()] += {1, record.amount()};
-    if (record.side() == kFile && exclusion.empty() && record.has(kHasTime)) ++dated_row_count_;
-    if (!exclusion.empty()) {
-      if (record.side() == kChain) chain_exclusions_[std::string(exclusion)] += {1, record.amount()};
-      results_.add(RowClass::excluded, record, fmt::format("by the filter on {}", exclusion));
-    } else if (is_outside_period(record)) {
-      ++outside_period_count_;
-      results_.add(RowClass::excluded, record, "outside the period");
-    } else if (state_ && record.side() == kFile) {
-      state_->add_file_record(record);
-    } else {
-      admit(record);
-    }
+    if (exclusion == kOutsidePeriod) ++outside_period_count_;
+    else if (record.side() == kFile && record.has(kHasTime)) ++dated_row_count_;
+    if (state_ && record.side() == kFile && can_repeat(record, exclusion)) state_->add_file_record(record, exclusion);
+    else admit(record, exclusion);
   }
 
-  void admit(Record record) {
-    if (!accepted_.take(record)) add_to_matching(record);
+  void admit(Record record, std::string_view exclusion) {
+    if (!exclusion.empty()) results_.exclude(record, exclusion);
+    else if (!accepted_.take(record)) add_to_matching(record);
+  }
+
+  // Returns the doubt that later runs must repeat. [balance] needs none, because each run compares the balances again.
+  Result<std::string> prove_balances() {
+    BalanceProof proof{rules_, history_, results_, summary_};
+    if (rules_.balance) TRY(proof.read_chain_balances(ledger_));
+    proof.complete_bridge();
+    std::string lasting_doubt = summary_.first_doubt;
+    if (results_.total_of(RowClass::wrong_total)[kFile].rows > 0) lasting_doubt = "a total or a balance was wrong.";
+    if (rules_.balance) proof.compare_balances(state_ ? state_->accepted() : Amount());
+    if (state_ && !state_->carried_doubt().empty()) summary_.add({.doubts = {state_->carried_doubt()}});
+    return lasting_doubt;
   }
 
   void add_to_matching(Record record) {
@@ -246,12 +252,6 @@ class Reconciliation {
     Tallies expected = summary_.read;
     for (const Side side : {kFile, kChain}) expected[side] += summary_.carried[side];
     CHECK(summary_.total() == expected);
-    if (outside_period_count_ > 0)
-      summary_.notes.push_back(
-          fmt::format("File rows excluded because they are dated outside the period: {}.", outside_period_count_));
-    for (const auto& [column, tally] : chain_exclusions_)
-      summary_.notes.push_back(fmt::format("Chain rows excluded by the filter on {}: {}, with the sum {}.",
-                                           printable(column), tally.rows, tally.sum.to_text()));
     const LineFormat format = line_format();
     summary_.columns = format.columns();
     return results_.for_each([&](const Line& line) {
@@ -315,8 +315,8 @@ class Reconciliation {
   Spool records_;  // those that take part in matching
   std::optional<CarryOver> state_;
   std::vector<std::unique_ptr<ReportFile>> reports_;
-  std::map<std::string, Tally> chain_exclusions_;  // by column; reports do not list these rows
-  std::uint64_t dated_row_count_ = 0;              // file rows that have a date and pass the filters
+  History history_;
+  std::uint64_t dated_row_count_ = 0;  // the file rows with a date that are not outside the period
   std::uint64_t outside_period_count_ = 0;
 };
 

@@ -43,20 +43,18 @@ TEST_F(Reconcile, DoubtsARowThatStrayQuotesHaveSwallowed) {
   EXPECT_TRUE(summary.is_clean());
 }
 
-TEST_F(Reconcile, DoubtsAPaymentAboveTheHeader) {
+TEST_F(Reconcile, DoubtsANumberAboveTheHeader) {
   ledger.payments = {{"A", "100"}};
   const std::string table = "\nRef,Day,Amount\nA,2026-01-01,1\n";
   for (const std::string rules : {"", "[time]\nfile=Day\n"}) {
     for (const char* row : {"B,2026-01-02,2", "B,,2.50", "Account fee,,2.50", "Account fee,,50", "B,,2", ",,2",
-                            "02.01.2026,Rent,Acme,2.50"}) {
+                            "02.01.2026,Rent,Acme,2.50", "Total,,1.00", "Rent of 2.50 paid", "B;2;x"}) {
       EXPECT_EQ(run(row + table, rules), "matched 1:1, not_data 1:0");
       EXPECT_TRUE(has_note("In doubt: row 1 ")) << row;
       run(row + table, rules + "[file]\nheader_row=2");
       EXPECT_TRUE(summary.is_clean()) << row;
     }
-    for (const char* title :
-         {"Acme Bank", "Account no.,DE02,4711", "Period,20260101,20260131", "Total,,1.00",
-          "2026-01-01,Opening balance,5.00", "Stand:,31.01.2026,5.00", "Konto,Datum,Saldo\nDE02,31.01.2026,5.00"}) {
+    for (const char* title : {"Acme Bank", "Statement 7 of January 2026", "Period,01.01.2026,2026-01-31"}) {
       expect_text(run(title + table, rules), "matched 1:1");
       EXPECT_TRUE(summary.is_clean()) << title;
     }
@@ -72,17 +70,23 @@ TEST_F(Reconcile, DoubtsAPaymentInTheFooter) {
   const std::string rules = "[time]\nfile=Day\n[file]\nfooter_rows=1\n";
   EXPECT_EQ(run(csv, rules), "matched 1:1, not_data 1:0");
   EXPECT_FALSE(summary.is_clean());
-  run(csv, rules + "total_labels=End");
+  run(csv, rules + "ignore=^end");
   EXPECT_TRUE(summary.is_clean());
 }
 
-TEST_F(Reconcile, DoubtsAnExclusionByADamagedCell) {
+TEST_F(Reconcile, DoubtsAnExclusionByACellThatWasNotRead) {
   ledger.payments = {{"A", "100"}};
-  for (const auto& [rows, is_clean] : std::initializer_list<std::pair<std::string, bool>>{
-           {"B,2,#N/A\n", false}, {"B,2", false}, {"B,2,\n", true}, {"B,2\nC,3\n", true}}) {
+  for (const auto& [rows, is_clean] : std::initializer_list<std::pair<std::string, bool>>{{"B,2,#N/A\n", false},
+                                                                                          {"B,2", false},
+                                                                                          {"B,2,\n", false},
+                                                                                          {"B,2,=D1\n", false},
+                                                                                          {"B,2,000,\n", false},
+                                                                                          {"B,2,void\n", true}}) {
     expect_text(run("Ref,Amount,State\nA,1,ok\n" + rows, "[file.only]\nState=ok"), "matched 1:1, excluded");
     EXPECT_EQ(summary.is_clean(), is_clean) << rows;
   }
+  run("Ref,Amount,State\nA,1,ok\nB,2,\n", "[file.only]\nState=ok\n[file.except]\nState=\"\"");
+  EXPECT_TRUE(summary.is_clean());
 }
 
 TEST_F(Reconcile, DoubtsDecimalsThatTheTokenDoesNotHave) {
@@ -158,6 +162,11 @@ TEST_F(Reconcile, DoesNotChooseBetweenDifferentCandidates) {
   EXPECT_EQ(run(csv, "time_tolerance=3m"), "only_on_chain 0:1, within_tolerance 1:1");
   EXPECT_EQ(first_difference("chain.ref"), "A");
   EXPECT_EQ(run(csv, "time_tolerance=179s"), "only_in_file 1:0, only_on_chain 0:2");
+}
+
+TEST_F(Reconcile, DoesNotTellRowsApartByAFieldThatIsOnlyShown) {
+  ledger.payments = {{"A", "100"}, {"A", "100"}};
+  EXPECT_EQ(run("Ref,Amount,Line\nA,1,1\nA,1,2\nA,1,3\n", "[field.line]\nfile=Line"), "duplicate 1:0, matched 2:2");
 }
 
 TEST_F(Reconcile, PairsEqualAmountsBeforeToleratedOnes) {

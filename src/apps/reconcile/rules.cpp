@@ -8,6 +8,7 @@
 #include <span>
 
 #include "base/config_section.hpp"
+#include "base/hex.hpp"
 #include "base/lower_case.hpp"
 #include "base/parse_int.hpp"
 #include "base/text_encoding.hpp"
@@ -54,6 +55,14 @@ Result<std::vector<std::string>> section_names(const ConfigFile& config, std::st
   return names;
 }
 
+std::shared_ptr<const RE2> read_pattern(const ConfigSection& section, std::string_view key, const char* flags) {
+  const std::string text = section.text(key);
+  if (text.empty()) return nullptr;
+  auto pattern = std::make_shared<const RE2>(flags + text, RE2::Quiet);
+  if (!pattern->ok()) section.reject(key, printable(pattern->error()));
+  return pattern;
+}
+
 FileOptions read_file_options(const ConfigSection& section) {
   FileOptions options;
   for (const std::string_view key : kFileOptionKeys) {
@@ -76,6 +85,10 @@ FileOptions read_file_options(const ConfigSection& section) {
   if (!options.sheets.empty() && !options.read.sheet.empty()) section.reject("sheets", "set either sheet or sheets");
   static constexpr std::string_view kOverlaps[] = {"report", "skip", "keep"};
   read_choice<FileOptions::Overlap>(section, "overlap", kOverlaps, options.overlap);
+  options.ignored_rows = read_pattern(section, "ignore", "(?i)");
+  options.checks_numbers = section.flag("check_numbers", true);
+  options.checks_returns = section.flag("check_returns", true);
+  options.has_separate_accounts = section.flag("separate_accounts", false);
   return options;
 }
 
@@ -113,10 +126,7 @@ Field read_field(const ConfigSection& section, const std::string& name) {
   field.lookup_path = section.text("lookup");
   if (field.normalization.is_number) field.number = read_number_options(section);
   field.checks_damage = section.flag("check_damage", true);
-  if (const std::string pattern = section.text("file_pattern"); !pattern.empty()) {
-    field.file_pattern = std::make_shared<const RE2>(pattern, RE2::Quiet);
-    if (!field.file_pattern->ok()) section.reject("file_pattern", printable(field.file_pattern->error()));
-  }
+  field.file_pattern = read_pattern(section, "file_pattern", "");
   return field;
 }
 
@@ -165,8 +175,28 @@ TimeRule read_time_rule(const ConfigSection& section) {
   return rule;
 }
 
+std::optional<BalanceRule> read_balance_rule(const ConfigSection& section, const AmountRule& amount) {
+  if (section.keys().empty()) return std::nullopt;
+  const auto read_address = [&](std::string_view key) {
+    const std::string text = section.text(key);
+    const auto address = fixed_from_hex<Address::kSize>(text);
+    if (!address && !text.empty()) section.reject(key, "expected an address with 40 hex digits");
+    return address ? to_hex0x(*address) : "";
+  };
+  BalanceRule rule{{read_address("token"), read_address("account")}};
+  if (rule.chain.token.empty() && rule.chain.account.empty()) section.reject("token", "set token, account or both");
+  if (amount.chain_column.empty() || amount.sign == AmountRule::Sign::ignore)
+    section.reject("token", "[balance] needs an [amount] section without sign = ignore");
+  if (const auto offset = Amount::parse(section.text("offset", "0"))) rule.offset = *offset;
+  else section.reject("offset", "expected a number such as -1234.5");
+  for (const std::string& account : section.list("file_accounts", ListItems::names))
+    rule.file_accounts.insert(fold_text(account));
+  return rule;
+}
+
 Condition make_condition(Condition::Effect effect, std::string_view columns, const std::vector<std::string>& values) {
   Condition condition{effect, split_list(columns, '|')};
+  condition.exclusion = "by the filter on " + condition.columns[0];
   for (const std::string& value : values) condition.values.insert(fold_text(value));
   return condition;
 }
@@ -182,8 +212,7 @@ Condition read_condition(const ConfigSection& section, Condition::Effect effect,
   const bool is_scaled =
       chain_amount != nullptr && in_lower_case(condition.columns[0]) == in_lower_case(chain_amount->chain_column);
   if (condition.test == Condition::Test::matches) {
-    condition.pattern = std::make_shared<const RE2>("(?i)" + value, RE2::Quiet);
-    if (!condition.pattern->ok()) section.reject(key, printable(condition.pattern->error()));
+    condition.pattern = read_pattern(section, key, "(?i)");
   } else if (const auto number = Amount::parse(value, is_scaled ? -chain_amount->number.decimals : 0)) {
     condition.bound = *number;
   } else if (const auto date = parse_unambiguous_time(value); date && date->precision_ms == kDayMs) {
@@ -344,6 +373,7 @@ Result<Rules> read_rules(ConfigFile& config, const std::string& directory) {
   rules.table = config.text_or("chain", "table", "token_transfers");
   rules.amount = read_amount_rule(amount);
   rules.time = read_time_rule({config, "time", status});
+  rules.balance = read_balance_rule({config, "balance", status}, rules.amount);
   rules.file_conditions = read_conditions(amount, "file", nullptr);
   rules.chain_conditions = read_conditions(amount, "chain", &rules.amount);
   TRY(status);

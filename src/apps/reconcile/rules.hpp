@@ -5,6 +5,7 @@
 
 #include <set>
 
+#include "apps/reconcile/ledger.hpp"
 #include "apps/reconcile/values/date_text.hpp"
 #include "apps/reconcile/values/number_text.hpp"
 #include "apps/reconcile/values/text.hpp"
@@ -32,6 +33,10 @@ struct FileOptions {
   std::vector<std::string> sheets;  // If there are any, they replace read.sheet.
   std::string members;              // a wildcard pattern for the files in a ZIP archive
   Overlap overlap = Overlap::report;
+  std::shared_ptr<const re2::RE2> ignored_rows;  // shared by copies of the rules
+  bool checks_numbers = true;
+  bool checks_returns = true;
+  bool has_separate_accounts = false;
 };
 
 constexpr std::array<std::string_view, 7> kFileOptionKeys{"format",     "encoding", "separator", "sheet",
@@ -51,6 +56,7 @@ struct Condition {
   Amount bound;                             // a number, unless `bound_day` is set
   std::optional<std::int64_t> bound_day;    // a local day
   std::shared_ptr<const re2::RE2> pattern;  // shared by copies of the rules
+  std::string exclusion;                    // the reason that reports give for an excluded row
 };
 
 struct NumberOptions {
@@ -120,6 +126,12 @@ struct MatchRule {
   bool pairs_ambiguous_rows = false;
 };
 
+struct BalanceRule {
+  BalanceQuery chain;
+  Amount offset;
+  std::set<std::string> file_accounts;  // folded; empty for all
+};
+
 struct Rules {
   TimeZone zone;
   std::string state_path;
@@ -129,6 +141,7 @@ struct Rules {
   std::vector<Field> fields;
   AmountRule amount;
   TimeRule time;
+  std::optional<BalanceRule> balance;
   std::vector<Condition> file_conditions;
   std::vector<Condition> chain_conditions;
   std::vector<MatchRule> matches;

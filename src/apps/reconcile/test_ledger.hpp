@@ -48,6 +48,14 @@ class TestLedger final : public Ledger {
 
   Result<std::optional<int>> token_decimals(const std::string&, std::int64_t) override { return decimals; }
 
+  // The balance is the sum of all payments.
+  Result<std::string> balance(const BalanceQuery&, std::int64_t block) override {
+    std::int64_t cents = 0;
+    for (const TestPayment& payment : std::span(payments).first(static_cast<std::size_t>(block + 1)))
+      cents += std::stoll(payment.cents);
+    return std::to_string(cents);
+  }
+
   Result<BlockRange> find_blocks(const exporter::TablePtr&, const Period& period) override {
     from_ms_ = period.from_ms.value_or(0);
     to_ms_ = period.to_ms.value_or(INT64_MAX);
@@ -115,6 +123,14 @@ class ReconcileFixture : public ::testing::Test {
     for (const auto& [row_class, lines, sides] : summary.classes)
       if (sides != Tallies())
         parts.push_back(fmt::format("{} {}:{}", name_of(row_class), sides[kFile].rows, sides[kChain].rows));
+    return fmt::format("{}", fmt::join(parts, ", "));
+  }
+
+  // Returns each line of the bridge that has this side, with its sum.
+  std::string bridge(Side side) const {
+    TextRow parts;
+    for (const BridgeLine& line : summary.bridge)
+      if (const auto& tally = line.sides[side]) parts.push_back(line.label + " " + tally->sum.to_text());
     return fmt::format("{}", fmt::join(parts, ", "));
   }
 

@@ -158,7 +158,7 @@ class Matcher {
       storage += record.bytes();
       candidates.push_back({Record(std::string_view(storage).substr(offset))});
     }));
-    pair_candidates(candidates, rule, [&](Record file, Record chain) {
+    pair_candidates(candidates, rules_, rule, [&](Record file, Record chain) {
       comparison.clear();
       comparison.add(file);
       comparison.add(chain);

@@ -81,22 +81,31 @@ Dimension time_dimension(const MatchRule& rule) {
           }};
 }
 
-bool has_only_copies(Cluster rows) {
-  std::array<std::string_view, 2> contents;
+// A field that only one side has is shown, but does not tell rows apart.
+bool is_copy(Record a, Record b, const Rules& rules) {
+  for (std::size_t i = 0; i < rules.fields.size() && a.content() != b.content(); ++i)
+    if (!rules.fields[i].file_column.empty() && !rules.fields[i].chain_column.empty() && a.value(i) != b.value(i))
+      return false;
+  return a.amount_text() == b.amount_text();
+}
+
+bool has_only_copies(Cluster rows, const Rules& rules) {
+  std::array<Record, 2> firsts;
   for (const Candidate& row : rows) {
-    std::string_view& content = contents[row.record.side()];
-    if (content.empty()) content = row.record.content();
-    if (content != row.record.content()) return false;
+    Record& first = firsts[row.record.side()];
+    if (!first) first = row.record;
+    if (!is_copy(first, row.record, rules)) return false;
   }
   return true;
 }
 
-void pair_cluster(Cluster rows, const MatchRule& rule, const Dimension& time, const PairProposal& propose) {
-  if (!rule.pairs_ambiguous_rows && !has_only_copies(rows)) {
+void pair_cluster(Cluster rows, const Rules& rules, const MatchRule& rule, const Dimension& time,
+                  const PairProposal& propose) {
+  if (!rule.pairs_ambiguous_rows && !has_only_copies(rows, rules)) {
     for (Candidate& row : rows) row.flag = kAmbiguous;
     return;
   }
-  std::array<std::string_view, 2> paired_contents;
+  std::array<Record, 2> paired;
   std::size_t file = next_of_side(rows, 0, kFile);
   std::size_t chain = next_of_side(rows, 0, kChain);
   while (file < rows.size() && chain < rows.size()) {
@@ -105,21 +114,22 @@ void pair_cluster(Cluster rows, const MatchRule& rule, const Dimension& time, co
     const bool is_match = propose(a, b);
     rows[file].is_paired = is_match;
     rows[chain].is_paired = is_match;
-    if (is_match) paired_contents = {a.content(), b.content()};
+    if (is_match) paired = {a, b};
     const bool is_file_behind = !is_match && (!time.reaches(a, b) || (time.reaches(b, a) && a.amount() < b.amount()));
     if (is_match || is_file_behind) file = next_of_side(rows, file + 1, kFile);
     if (!is_file_behind) chain = next_of_side(rows, chain + 1, kChain);
   }
   for (Candidate& row : rows)
-    if (!row.is_paired && row.record.content() == paired_contents[row.record.side()]) row.flag = kDuplicate;
+    if (!row.is_paired && paired[kFile] && is_copy(row.record, paired[row.record.side()], rules)) row.flag = kDuplicate;
 }
 
 }  // namespace
 
-void pair_candidates(std::vector<Candidate>& candidates, const MatchRule& rule, const PairProposal& propose) {
+void pair_candidates(std::vector<Candidate>& candidates, const Rules& rules, const MatchRule& rule,
+                     const PairProposal& propose) {
   const Dimension time = time_dimension(rule);
   const auto pair_by_time = [&](Cluster rows) {
-    split_cluster(rows, time, [&](Cluster cluster) { pair_cluster(cluster, rule, time, propose); });
+    split_cluster(rows, time, [&](Cluster cluster) { pair_cluster(cluster, rules, rule, time, propose); });
   };
   split_cluster(candidates, field_dimension(rule), [&](Cluster rows) {
     split_cluster(rows, exact_amount_dimension(), pair_by_time);

@@ -21,6 +21,7 @@ struct Candidate {
 using PairProposal = std::function<bool(Record file, Record chain)>;
 
 // Reorders the candidates and sets their outcomes.
-void pair_candidates(std::vector<Candidate>& candidates, const MatchRule& rule, const PairProposal& propose);
+void pair_candidates(std::vector<Candidate>& candidates, const Rules& rules, const MatchRule& rule,
+                     const PairProposal& propose);
 
 }  // namespace hanse::reconcile

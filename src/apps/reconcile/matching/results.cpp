@@ -9,7 +9,28 @@ Results::Results(std::size_t memory_bytes, bool keeps_only_differences)
   for (std::size_t i = 0; i < totals_.size(); ++i) totals_[i].row_class = static_cast<RowClass>(i);
 }
 
-void Results::add(const Line& line) {
+void Results::add(const Line& line) { store(line, line.row_class == RowClass::already_reconciled); }
+
+void Results::exclude(Record record, std::string_view reason) {
+  auto found = exclusions_.find(reason);
+  if (found == exclusions_.end()) found = exclusions_.emplace(reason, Tallies()).first;
+  found->second[record.side()] += {1, record.amount()};
+  if (record.has(kAfterPeriod) && !record.has(kUnbooked)) excluded_after_period_ += record.amount();
+  add(RowClass::excluded, record, reason);
+}
+
+void Results::add_repeat(Record record, std::string_view detail) {
+  repeated_ += {1, record.amount()};
+  store({.row_class = RowClass::excluded, .records = {record}, .detail = detail}, true);
+}
+
+void Results::store(const Line& line, bool is_repeat) {
+  if (const Record row = line.records[kFile]; row && !is_repeat && (row.has(kUnbooked) || row.has(kSignDropped))) {
+    const Amount excess = row.amount().abs().times(row.has(kUnbooked) ? 1 : 2);
+    Amount& correction = corrections_[row.has(kUnbooked) ? 0 : 1];
+    const bool is_withdrawn = line.row_class == RowClass::withdrawn;
+    if (!row.is_carried() || is_withdrawn) correction += row.amount().is_negative() != is_withdrawn ? excess : -excess;
+  }
   ClassTotal& total = totals_[std::to_underlying(line.row_class)];
   for (const Record record : line.records)
     if (record) total.sides[record.side()] += {1, record.amount()};

@@ -51,7 +51,7 @@ class HtmlReport final : public ReportWriter {
     out_ << fmt::format("<title>{0}</title>\n<h1>{0}</h1>\n<p class=\"outcome{1}\">{2}</p>\n",
                         "Reconciliation of " + escape_html(summary.file_name), summary.is_clean() ? "" : " open",
                         describe_outcome(summary));
-    write_table(total_rows(summary), {{0, false}, {1, true}, {2, true}, {3, true}, {4, true}}, true);
+    write_table(bridge_rows(summary), {{0, false}, {1, true}, {2, true}, {3, true}, {4, true}}, true);
     write_table(fact_rows(summary), {{0, false}, {1, false}}, false);
     return {};
   }

@@ -39,6 +39,14 @@ class CsvReport final : public ReportWriter {
     const auto totals = total_rows(summary);
     for (const TextRow& row : std::span(totals).subspan(1))
       write_fact(row[0], fmt::format("file rows {}, sum {}; chain rows {}, sum {}", row[1], row[2], row[3], row[4]));
+    const auto bridge = bridge_rows(summary);
+    const auto describe = [](const std::string& rows, const std::string& sum) {
+      if (sum.empty()) return std::string("none");
+      return rows.empty() ? sum : fmt::format("rows {}, sum {}", rows, sum);
+    };
+    for (const TextRow& row : std::span(bridge).subspan(1))
+      write_fact("Bridge: " + row[0],
+                 fmt::format("file {}; chain {}", describe(row[1], row[2]), describe(row[3], row[4])));
     return {};
   }
 
@@ -93,6 +101,8 @@ class XlsxReport final : public ReportWriter {
     TRY(writer_.add_row(TextRow()));
     TRY(writer_.add_row(TextRow{"Result", describe_outcome(summary)}));
     for (const TextRow& row : fact_rows(summary)) TRY(writer_.add_row(row));
+    TRY(writer_.add_row(TextRow()));
+    for (const TextRow& row : bridge_rows(summary)) TRY(writer_.add_row(row));
     return {};
   }
 

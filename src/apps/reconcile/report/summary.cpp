@@ -9,6 +9,8 @@
 namespace hanse::reconcile {
 namespace {
 
+constexpr std::size_t kListedAccountCountMax = 20;
+
 TextRow tally_row(std::string_view label, const Tallies& sides) {
   return {std::string(label), std::to_string(sides[kFile].rows), sides[kFile].sum.to_text(),
           std::to_string(sides[kChain].rows), sides[kChain].sum.to_text()};
@@ -22,17 +24,58 @@ void align_decimals(std::vector<TextRow>& rows, std::size_t column) {
   if (most == decimals(".0")) ++most;
   for (std::size_t i = 1; i < rows.size() && most > 0; ++i) {
     std::string& text = rows[i][column];
+    if (text.empty()) continue;
     if (!text.contains('.')) text += '.';
     text.append(most - decimals(text), '0');
   }
 }
 
-JsonWriter& write_tallies(JsonWriter& json, const Tallies& sides) {
+JsonWriter& write_tallies(JsonWriter& json, const auto& sides) {
   for (const Side side : {kFile, kChain}) {
-    json.key(side == kFile ? "file" : "chain").begin_object();
-    json.key("rows").number(sides[side].rows).key("sum").text(sides[side].sum.to_text()).end_object();
+    json.key(side == kFile ? "file" : "chain");
+    if (const std::optional<Tally> tally = sides[side])
+      json.begin_object().key("rows").number(tally->rows).key("sum").text(tally->sum.to_text()).end_object();
+    else json.null();
   }
   return json;
+}
+
+void write_amount(JsonWriter& json, std::string_view key, const std::optional<Amount>& amount) {
+  if (amount) json.key(key).text(amount->to_text());
+  else json.key(key).null();
+}
+
+void write_bridge(JsonWriter& json, const Summary& summary) {
+  json.key("bridge").begin_array();
+  for (const BridgeLine& line : summary.bridge)
+    write_tallies(json.begin_object().key("line").text(line.label).key("kind").text(line.kind), line.sides)
+        .end_object();
+  json.end_array().key("accounts").begin_array();
+  for (const Account& account : summary.accounts) {
+    json.begin_object().key("account").text(account.latest.account).key("currency").text(account.latest.currency);
+    json.key("statements").number(account.statement_count);
+    json.key("from").text(account.days.is_empty() ? "" : DaySpan::day_text(account.days.first));
+    json.key("to").text(account.days.is_empty() ? "" : DaySpan::day_text(account.days.last));
+    write_amount(json, "opening", account.opening);
+    write_amount(json, "closing", account.latest.closing);
+    json.end_object();
+  }
+  json.end_array().key("is_completeness_checked").boolean(summary.is_completeness_checked).key("balance");
+  if (!summary.balance) {
+    json.null();
+    return;
+  }
+  const BalanceComparison& balance = *summary.balance;
+  json.begin_object().key("file").text(balance.file.to_text()).key("chain").text(balance.chain.to_text());
+  json.key("offset").text(balance.offset.to_text()).key("open_items").text(balance.open_items.to_text());
+  json.key("unexplained").text(balance.unexplained().to_text()).end_object();
+}
+
+std::string describe_account(const Account& account) {
+  std::string text = fmt::format("{} in {}", account.statement_count, account.name());
+  if (!account.days.is_empty()) text += ", " + account.days.to_text();
+  if (account.latest.closing) text += ", closing with " + account.latest.closing->to_text();
+  return text;
 }
 
 std::string describe_line(const TextRow& columns, const TextRow& cells) {
@@ -75,6 +118,7 @@ std::uint64_t Summary::difference_count() const {
 void Summary::add(const Caveats& caveats) {
   std::ranges::copy(caveats.notes, std::back_inserter(notes));
   for (const std::string& doubt : caveats.doubts) notes.push_back("In doubt: " + doubt);
+  if (first_doubt.empty() && !caveats.doubts.empty()) first_doubt = caveats.doubts.front();
   doubt_count += caveats.doubts.size();
 }
 
@@ -96,6 +140,14 @@ std::vector<TextRow> fact_rows(const Summary& summary) {
       {"Blocks", first > last ? "none" : fmt::format("{} to {}", first, last)},
       {"Period", fmt::format("{} to {} ({})", summary.from.empty() ? "the start" : summary.from,
                              summary.to.empty() ? "the latest block" : summary.to, summary.time_zone)}};
+  for (const Account& account :
+       std::span(summary.accounts).first(std::min(summary.accounts.size(), kListedAccountCountMax)))
+    if (!account.latest.account.empty()) rows.push_back({"Statements", describe_account(account)});
+  if (const auto& balance = summary.balance)
+    rows.push_back(
+        {"Balance", fmt::format("file {} = chain {} + offset {} + open and accepted rows {} + unexplained {}",
+                                balance->file.to_text(), balance->chain.to_text(), balance->offset.to_text(),
+                                balance->open_items.to_text(), balance->unexplained().to_text())});
   for (const std::string& note : summary.notes) rows.push_back({"Note", note});
   return rows;
 }
@@ -106,6 +158,20 @@ std::vector<TextRow> total_rows(const Summary& summary) {
     if (one.sides != Tallies()) rows.push_back(tally_row(name_of(one.row_class), one.sides));
   rows.push_back(tally_row("Total", summary.total()));
   if (summary.carried != Tallies()) rows.push_back(tally_row("of which carried over", summary.carried));
+  align_decimals(rows, 2);
+  align_decimals(rows, 4);
+  return rows;
+}
+
+std::vector<TextRow> bridge_rows(const Summary& summary) {
+  std::vector<TextRow> rows{{"Bridge", "File rows", "File sum", "Chain rows", "Chain sum"}};
+  for (const BridgeLine& line : summary.bridge) {
+    TextRow& row = rows.emplace_back(TextRow{printable(line.label)});
+    for (const std::optional<Tally>& tally : line.sides) {
+      row.push_back(tally && line.kind != "balance" ? std::to_string(tally->rows) : "");
+      row.push_back(tally ? tally->sum.to_text() : "");
+    }
+  }
   align_decimals(rows, 2);
   align_decimals(rows, 4);
   return rows;
@@ -125,7 +191,7 @@ std::string to_text(const Summary& summary) {
   if (const std::uint64_t more = summary.difference_count() - summary.first_differences.size(); more > 0)
     text += fmt::format("… and {} more; --report lists them all.\n", more);
   if (!summary.first_differences.empty()) text += '\n';
-  return text + format_table(total_rows(summary), 1) + "\n" + describe_outcome(summary);
+  return text + format_table(bridge_rows(summary), 1) + "\n" + describe_outcome(summary);
 }
 
 std::string to_json(const Summary& summary) {
@@ -148,6 +214,7 @@ std::string to_json(const Summary& summary) {
   write_tallies(json.key("read").begin_object(), summary.read).end_object();
   write_tallies(json.key("carried").begin_object(), summary.carried).end_object();
   write_tallies(json.key("total").begin_object(), summary.total()).end_object();
+  write_bridge(json, summary);
   json.key("notes").begin_array();
   for (const std::string& note : summary.notes) json.text(note);
   json.end_array().key("columns").begin_array();

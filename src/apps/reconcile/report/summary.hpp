@@ -3,8 +3,8 @@
 // What a run compared and what it found, without the individual rows.
 #pragma once
 
-#include "apps/reconcile/ledger.hpp"
-#include "apps/reconcile/matching/results.hpp"
+#include "apps/reconcile/accounts/history.hpp"
+#include "apps/reconcile/report/bridge.hpp"
 #include "base/text_table.hpp"
 
 namespace hanse::reconcile {
@@ -26,6 +26,11 @@ struct Summary {
   Tallies carried;
   std::vector<std::string> notes;  // including the doubts
   std::uint64_t doubt_count = 0;
+  std::string first_doubt;
+  std::vector<BridgeLine> bridge;
+  std::vector<Account> accounts;
+  bool is_completeness_checked = false;
+  std::optional<BalanceComparison> balance;
   TextRow columns;
   std::vector<TextRow> first_differences;
 
@@ -41,6 +46,8 @@ std::string describe_outcome(const Summary& summary);
 std::vector<TextRow> fact_rows(const Summary& summary);
 // Returns a header, a row for each class that occurs, and the totals.
 std::vector<TextRow> total_rows(const Summary& summary);
+// Returns the bridge, with the same header.
+std::vector<TextRow> bridge_rows(const Summary& summary);
 // Returns an object with the line's non-empty cells.
 std::string line_json(const TextRow& columns, const TextRow& cells);
 

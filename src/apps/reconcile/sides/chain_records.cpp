@@ -205,13 +205,13 @@ struct ChainRecordReader::Impl {
     FilterResult filter =
         apply_filters(rules.chain_conditions, rules, [&](std::size_t i) { return cell_of(filters[i]); });
     if (filter.exclusion.empty() && has_failed(success)) {
-      filter.exclusion = "success";
+      filter.exclusion = "by the filter on success";
       ++failed_count;
     }
     const auto is_own = [&](const ChainColumn& party) { return own_accounts.contains(fold_text(text_of(party))); };
     if (filter.exclusion.empty() && !own_accounts.empty() && has_both_directions &&
         std::ranges::all_of(parties, is_own))
-      filter.exclusion = "payments to oneself";  // They change no balance, but would count as going one way.
+      filter.exclusion = "as a payment to oneself";  // They change no balance, but would count as going one way.
     read_amount(filter);
     if (filter.exclusion.empty()) {
       if (has_value(index)) draft.index = static_cast<std::uint32_t>(rows->integer(row, *index.index));
@@ -238,7 +238,7 @@ struct ChainRecordReader::Impl {
     draft.note = fmt::format("does not fit the contract's ABI: {}", text_of(column("reason")));
     const ChainColumn address = column("address");
     FilterResult filter = apply_filters(address_conditions, rules, [&](std::size_t) { return cell_of(address); });
-    if (success.index && has_failed(column("success"))) filter.exclusion = "success";
+    if (success.index && has_failed(column("success"))) filter.exclusion = "by the filter on success";
     visit(draft.finish(), filter.exclusion);
   }
 

@@ -2,38 +2,43 @@
 // Copyright the Hanse authors
 #include "apps/reconcile/sides/file_records.hpp"
 
+#include <ranges>
+
 namespace hanse::reconcile {
 namespace {
 
 class FileRecordReader {
  public:
-  FileRecordReader(const SurveyedFile& file, const Rules& rules, const FileRecordOptions& options,
-                   CurrencyCheck& currencies)
+  FileRecordReader(SurveyedFile& file, const Rules& rules, const FileRecordOptions& options, CurrencyCheck& currencies,
+                   Returns& returns)
       : file_(file),
         rules_(rules),
         options_(options),
         currencies_(currencies),
-        draft_(kFile, rules.fields.size(), options.period_end_ms) {}
+        returns_(returns),
+        draft_(kFile, rules.fields.size(), options.period_end_ms.value_or(0)) {
+    if (file.statements.empty()) file.statements.emplace_back();
+  }
 
   void read(std::string_view item) {
     using enum SavedRow::Kind;
     row_.load(item);
     reset_draft();
+    while (row_.number > statement().last_row && statement_index_ + 1 < file_.statements.size()) ++statement_index_;
     if (row_.kind == opening_balance || row_.kind == closing_balance) read_balance_line();
     else if (row_.kind >= note) read_classified();
     else if (row_.number >= file_.footer_start || (row_.kind == remark && row_.number > file_.last_data_row))
       report_other(RowClass::not_data, "footer");
     else if (row_.kind == title) report_other(RowClass::not_data, "title or header");
     else if (row_.kind == total || (row_.kind == amount_only && is_unlabelled_total())) read_total();
-    else if (row_.kind == malformed || row_.kind == joined || row_.kind == remark) read_malformed();
+    else if (row_.kind == malformed || row_.kind == remark) read_malformed();
     else read_data();
   }
 
   Caveats finish() {
     report_closing_balance(balances_.explain_lines());
     Caveats caveats;
-    if (!tabular::is_statement(file_.info.format))
-      balances_.report(!rules_.amount.balance_column.empty(), !rules_.file.opening_labels.empty(), caveats);
+    if (!tabular::is_statement(file_.info.format)) balances_.finish(rules_, statement(), caveats);
     for (const auto& [path, count] : unknown_value_counts_)
       caveats.notes.push_back(fmt::format("Values that the lookup table {} lacks: {}.", path, count));
     return caveats;
@@ -46,6 +51,8 @@ class FileRecordReader {
     Amount with_signs;
     Amount credits, debits;  // of the two columns, if the file has them
   };
+
+  Statement& statement() { return file_.statements[statement_index_]; }
 
   void reset_draft() {
     draft_.reset(row_.number);
@@ -71,7 +78,7 @@ class FileRecordReader {
       report_other(RowClass::wrong_total, "the balance is not a number");
       return;
     }
-    if (row_.filter.is_negative && row_.cells[SavedRow::kBalance].text.empty()) balance = -balance->abs();
+    if (row_.marks.is_negative && row_.cells[SavedRow::kBalance].text.empty()) balance = -balance->abs();
     balances_.add_line(is_closing, *balance);
     if (!is_closing) {
       report_other(RowClass::not_data, "opening balance");
@@ -116,17 +123,46 @@ class FileRecordReader {
 
   void check_currency(std::string_view currency) {
     if (!currencies_.is_expected(currency)) draft_.reject("currency", currency, rules_.amount.currency);
-    if (row_.filter.exclusion.empty()) currencies_.add(currency);
+    if (row_.exclusion.empty()) currencies_.add(currency);
+  }
+
+  // A filter cannot exclude a row that contradicts itself.
+  void reject_contradiction(std::string_view text, std::string_view expected) {
+    draft_.reject(rules_.amount.file_column, text, expected);
+    row_.exclusion = {};
+  }
+
+  void check_amount_currency(std::string_view currency) {
+    if (currency.empty()) return;
+    if (!CurrencyCheck(cell_currency_).is_expected(currency)) reject_contradiction(currency, "the row's currency");
+    check_currency(currency);
+  }
+
+  // Each word of the unit means what it would mean after a number in a text cell.
+  void check_unit(const Amount& amount) {
+    for (const auto word : std::views::split(row_.unit, ' ')) {
+      const std::string text = "1.0 " + std::string(word.begin(), word.end());
+      check_amount_currency(currencies_in_amount(text));
+      const bool is_debit = parse_local_number(text, DecimalSeparator::point).value_or(Amount()).is_negative();
+      const bool is_credit = fold_text(text) == "1.0 cr";
+      if (((is_debit && amount > Amount()) || (is_credit && amount.is_negative())) &&
+          rules_.amount.sign != AmountRule::Sign::ignore)
+        reject_contradiction(
+            amount.to_text(),
+            fmt::format("a {}, as the row's type or the cell's format says; set [amount] file_negative_if",
+                        is_debit ? "debit" : "credit"));
+    }
   }
 
   void check_currencies() {
-    for (std::size_t i = 0; i <= SavedRow::kFee; ++i)
-      if (row_.cells[i].type == tabular::CellType::text) check_currency(currencies_in_amount(row_.cells[i].text));
     const std::string_view cell = row_.cells[SavedRow::kCurrency].text;
     if (cell != currency_cell_) {
       currency_cell_ = cell;
       cell_currency_ = currencies_in_cell(cell);
     }
+    for (std::size_t i = 0; i <= SavedRow::kFee; ++i)
+      if (row_.cells[i].type == tabular::CellType::text)
+        check_amount_currency(currencies_in_amount(row_.cells[i].text));
     check_currency(cell_currency_);
   }
 
@@ -201,15 +237,15 @@ class FileRecordReader {
   }
 
   void read_malformed() {
-    const char* reason = row_.kind == SavedRow::Kind::remark ? "no amount" : "more cells than the header has";
+    const char* reason =
+        row_.kind == SavedRow::Kind::remark ? "the whole row is in one cell" : "more cells than the header has";
     if (row_.kind == SavedRow::Kind::malformed && file_.info.format == tabular::Format::json_lines)
       reason = "not a JSON object";
     if (row_.kind == SavedRow::Kind::malformed && file_.info.format == tabular::Format::fixed_width)
       reason = "longer than the widths";
-    if (row_.kind == SavedRow::Kind::joined) reason = "the whole row is in one cell";
     draft_.note = fmt::format("{}: {}", reason, row_.text);
     // The cells of a malformed row cannot be trusted to exclude it.
-    options_.visit_data(draft_.finish(), row_.kind == SavedRow::Kind::remark ? row_.filter.exclusion : "");
+    options_.visit_data(draft_.finish(), row_.kind == SavedRow::Kind::remark ? row_.exclusion : "");
   }
 
   void read_field(std::size_t index) {
@@ -223,7 +259,7 @@ class FileRecordReader {
     const bool is_workbook_number = cell.type == tabular::CellType::number && tabular::is_workbook(file_.info.format);
     if (const auto& lookup = options_.lookups[index]) {
       if (const std::string* found = lookup->find(value)) value = *found;
-      else if (row_.filter.exclusion.empty()) ++unknown_value_counts_[field.lookup_path];
+      else if (row_.exclusion.empty()) ++unknown_value_counts_[field.lookup_path];
       normalize(value, field.normalization);
     } else if (field.checks_damage &&
                (is_damaged_id(value, is_workbook_number) || (options_.truncated_ids[index] && is_long_id(value)))) {
@@ -240,8 +276,8 @@ class FileRecordReader {
   void set_amount(const Amount& written) {
     Amount amount = written;
     // A debit with the opposite of the usual sign is a reversal.
-    if (row_.filter.is_negative && !rules_.amount.debit_column.empty()) amount = -written.abs();
-    else if (row_.filter.is_negative && !file_.are_debits_negative) amount = -written;
+    if (row_.marks.is_negative && !rules_.amount.debit_column.empty()) amount = -written.abs();
+    else if (row_.marks.is_negative && !file_.are_debits_negative) amount = -written;
     if (std::exchange(has_section_ended_, false)) section_ = {};
     for (RunningSum* sum : {&all_, &section_}) {
       if (!rules_.amount.debit_column.empty()) {
@@ -251,37 +287,71 @@ class FileRecordReader {
       sum->written += written;
       sum->with_signs += amount;
     }
+    if (!row_.unit.empty()) check_unit(amount);
     if (!rules_.amount.fee_column.empty()) amount = amount - read_fee();
     const bool has_balance = !row_.cells[SavedRow::kBalance].text.empty();
     balances_.add_movement(row_.number, amount,
                            has_balance ? read_money(SavedRow::kBalance, rules_.amount.balance_column) : std::nullopt);
+    if (!row_.marks.is_unbooked) statement().movement += amount;
     if (rules_.amount.sign == AmountRule::Sign::reverse) amount = -amount;
-    if (rules_.amount.sign == AmountRule::Sign::ignore) amount = amount.abs();
-    draft_.amount = amount;
+    const bool drops_sign = rules_.amount.sign == AmountRule::Sign::ignore && amount.is_negative();
+    if (drops_sign) draft_.flags |= kSignDropped;
+    draft_.amount = drops_sign ? -amount : amount;
+  }
+
+  // An entry was booked within its statement. If its own date does not fit, or may be a value date in the statement
+  // before, it can have been booked on any of the statement's days.
+  TimeSpan booking_time(std::int64_t day, TimeSpan own) {
+    if (!statement().has_stated_days) return own;
+    const DaySpan& days = statement().days;
+    if (day > days.first && day < days.last) return own;
+    const TimeSpan all = days.in_zone(rules_.zone);
+    if (day < days.first || day > days.last || (day == days.first && !row_.marks.has_booking_date)) return all;
+    return {std::clamp(own.first_ms, all.first_ms, all.last_ms), std::clamp(own.last_ms, all.first_ms, all.last_ms)};
+  }
+
+  // Returns false if the row is outside the period.
+  bool read_time() {
+    const tabular::Cell& cell = row_.cells[SavedRow::kTime];
+    const auto time = tabular::is_statement(file_.info.format) ? parse_unambiguous_time(cell.text)
+                                                               : rules_.time.parse(cell, file_.date_format);
+    if (!time) {
+      draft_.reject(rules_.time.file_column, cell.text, "a date");
+      return true;
+    }
+    const std::int64_t day = time->local_ms / kDayMs;
+    const TimeSpan booked = booking_time(day, draft_.time.emplace(time->in_zone(rules_.zone)));
+    if (!statement().has_stated_days) statement().days.add(day);
+    balances_.add_day(day);
+    if (booked.first_ms >= options_.period_end_ms.value_or(INT64_MAX)) draft_.flags |= kAfterPeriod;
+    return booked.last_ms >= options_.compared.from_ms.value_or(INT64_MIN) &&
+           booked.first_ms < options_.compared.to_ms.value_or(INT64_MAX);
   }
 
   void read_data() {
     ++data_rows_;
-    if (const auto amount = read_amount()) set_amount(*amount);
+    if (row_.marks.is_unbooked) draft_.flags |= kUnbooked;
     check_currencies();
-    if (!rules_.time.file_column.empty()) {
-      const tabular::Cell& cell = row_.cells[SavedRow::kTime];
-      const auto time = tabular::is_statement(file_.info.format) ? parse_unambiguous_time(cell.text)
-                                                                 : rules_.time.parse(cell, file_.date_format);
-      if (time) draft_.time = time->in_zone(rules_.zone);
-      else draft_.reject(rules_.time.file_column, cell.text, "a date");
-    }
+    if (const auto amount = read_amount()) set_amount(*amount);
+    const bool is_in_period = rules_.time.file_column.empty() || read_time();
     for (std::size_t field = 0; field < rules_.fields.size(); ++field) read_field(field);
     const Record record = draft_.finish();
     if (const std::string_view amount = record.amount_text(); amount.contains('.'))
       fraction_digits_ = std::max(fraction_digits_, static_cast<int>(amount.size() - amount.find('.') - 1));
-    options_.visit_data(record, row_.filter.exclusion);
+    ++statement().entry_count;
+    statement().digest += record.fingerprint();
+    if (!row_.marks.is_reversal && !row_.marks.is_unbooked) returns_.add_payment(record, row_.exclusion, is_in_period);
+    if (row_.marks.is_reversal && is_in_period && row_.exclusion.empty())
+      returns_.add_return(record, row_.marks.is_excluded_alone);
+    else options_.visit_data(record, is_in_period ? row_.exclusion : kOutsidePeriod);
   }
 
-  const SurveyedFile& file_;
+  SurveyedFile& file_;
+  std::size_t statement_index_ = 0;
   const Rules& rules_;
   const FileRecordOptions& options_;
   CurrencyCheck& currencies_;
+  Returns& returns_;
   std::string currency_cell_, cell_currency_;  // the latest cell of the currency column, and what it means
   BalanceCheck balances_;
   std::string closing_record_, closing_text_;
@@ -298,9 +368,9 @@ class FileRecordReader {
 
 }  // namespace
 
-Result<Caveats> read_file_records(const SurveyedFile& file, const Rules& rules, const FileRecordOptions& options,
-                                  CurrencyCheck& currencies) {
-  FileRecordReader reader(file, rules, options, currencies);
+Result<Caveats> read_file_records(SurveyedFile& file, const Rules& rules, const FileRecordOptions& options,
+                                  CurrencyCheck& currencies, Returns& returns) {
+  FileRecordReader reader(file, rules, options, currencies, returns);
   TRY(file.rows.for_each([&](std::string_view item) {
     reader.read(item);
     return Result<void>();

@@ -7,12 +7,16 @@
 #include "apps/reconcile/sides/file_survey.hpp"
 #include "apps/reconcile/sides/lookup_table.hpp"
 #include "apps/reconcile/sides/money_checks.hpp"
+#include "apps/reconcile/sides/returns.hpp"
 
 namespace hanse::reconcile {
 
+constexpr std::string_view kOutsidePeriod = "outside the period";
+
 struct FileRecordOptions {
   FieldSet truncated_ids;  // the fields in which every long id is damaged
-  std::int64_t period_end_ms = 0;
+  Period compared;         // Rows that were booked outside it are excluded.
+  std::optional<std::int64_t> period_end_ms;
   RecordVisitor visit_data;
   // Receives titles, totals and footers, whose records have no amount.
   std::function<void(RowClass, Record, std::string_view detail)> visit_other;
@@ -22,8 +26,9 @@ struct FileRecordOptions {
   std::string source_name;
 };
 
-// Passes every row to one of the two visitors. Errors: io.
-Result<Caveats> read_file_records(const SurveyedFile& file, const Rules& rules, const FileRecordOptions& options,
-                                  CurrencyCheck& currencies);
+// Passes every row to one of the two visitors or to `returns`, and completes the file's statements. A table becomes one
+// statement. Errors: io.
+Result<Caveats> read_file_records(SurveyedFile& file, const Rules& rules, const FileRecordOptions& options,
+                                  CurrencyCheck& currencies, Returns& returns);
 
 }  // namespace hanse::reconcile

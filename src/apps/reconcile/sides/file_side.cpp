@@ -2,7 +2,7 @@
 // Copyright the Hanse authors
 #include "apps/reconcile/sides/file_side.hpp"
 
-#include "apps/reconcile/sides/stray_payments.hpp"
+#include "apps/reconcile/sides/stray_numbers.hpp"
 #include "apps/reconcile/statements/statement_reader.hpp"
 #include "apps/reconcile/values/digest.hpp"
 #include "base/text_encoding.hpp"
@@ -51,7 +51,6 @@ Result<void> FileSide::survey(const FileSource& source) {
   surveyed_ = *std::move(file);
   row_count_ += surveyed_->row_count;
   formats_.insert(tabular::describe(surveyed_->info));
-  statements_.add(statement_findings(*reader));
   reader.reset();  // A workbook may need much memory.
   if (source.options.sheet.empty()) check_other_sheets(source);
   add_caveats(source, surveyed_->caveats);
@@ -65,11 +64,9 @@ void FileSide::check_other_sheets(const FileSource& source) {
   for (std::size_t i = 0; i < info.sheets.size(); ++i) {
     options.sheet = info.sheets[i];
     if (options.sheet == info.sheet) continue;
-    if (i < kInspectedSheetCountMax &&
-        !may_have_payments(source.path, options, surveyed_->header, rules_).value_or(true))
-      continue;
+    if (i < kInspectedSheetCountMax && !may_have_numbers(source.path, options).value_or(true)) continue;
     surveyed_->caveats.doubts.push_back(
-        fmt::format(R"(the sheet "{}" may have payments, but was not read. List the sheets to read in [file] sheets, )"
+        fmt::format(R"(the sheet "{}" may have numbers, but was not read. List the sheets to read in [file] sheets, )"
                     R"(or set sheet = {} to read only that sheet.)",
                     printable(options.sheet), printable(info.sheet)));
     return;
@@ -82,46 +79,51 @@ void FileSide::add_caveats(const FileSource& source, const Caveats& caveats) {
   for (const std::string& doubt : caveats.doubts) caveats_.doubts.push_back(prefix + doubt);
 }
 
-Result<void> FileSide::read(FileRecordOptions options, const RecordVisitor& visit_repeated) {
+Result<History> FileSide::read(FileRecordOptions options, const RecordVisitor& visit_repeated) {
   const RecordVisitor visit = options.visit_data;
   const FieldSet intact_on_chain = options.truncated_ids;
   Sorter records(rules_.sorter_bytes());
   std::string item;
   if (sources_.size() > 1 && rules_.file.overlap != FileOptions::Overlap::keep) {
     options.visit_data = [&](Record record, std::string_view exclusion) {
-      if (!exclusion.empty() || record.has(kUnreadable)) {
+      if (!can_repeat(record, exclusion) || (exclusion.empty() && record.has(kUnreadable))) {
         visit(record, exclusion);
         return;
       }
       item.clear();
-      pack(item, record.fingerprint());
+      pack(item, repeat_key(record, exclusion));
       pack(item, record.index());
+      pack_text(item, exclusion);
       records.add(item.append(record.bytes()));
     };
   }
   options.lookups = std::move(lookups_);
+  Returns returns(rules_);
   for (std::uint32_t index = 0; index < sources_.size(); ++index) {
     if (index > 0) TRY(survey(sources_[index]));
     if (!surveyed_) continue;
     options.source_index = index;
     if (sources_.size() > 1) options.source_name = sources_[index].name;
     options.truncated_ids = intact_on_chain & ~surveyed_->has_intact_long_ids;
-    add_caveats(sources_[index], TRY(read_file_records(*surveyed_, rules_, options, currencies_)));
+    add_caveats(sources_[index], TRY(read_file_records(*surveyed_, rules_, options, currencies_, returns)));
+    for (Statement& statement : surveyed_->statements) {
+      statement.source = index;
+      if (statement.name.empty()) statement.name = excerpt(sources_[index].name, 200);
+      statements_.push_back(std::move(statement));
+    }
   }
   surveyed_.reset();
   if (formats_.empty()) return fail(Code::bad_request, "all sheets are empty; a file needs at least a header");
-  const bool has_repeats = TRY(visit_once(records, visit, visit_repeated));
-  // If no row is repeated, the statements do not overlap, so balances that do not continue show a gap.
-  const Caveats of_statements = statements_.caveats(has_repeats && rules_.file.overlap == FileOptions::Overlap::skip);
-  std::ranges::copy(of_statements.notes, std::back_inserter(caveats_.notes));
-  std::ranges::copy(of_statements.doubts, std::back_inserter(caveats_.doubts));
+  TRY(returns.finish(options.visit_data, caveats_));
+  History history = trace_accounts(std::move(statements_), rules_.file);
+  TRY(visit_once(records, history.may_overlap, visit, visit_repeated));
   if (!compares_currencies(rules_)) currencies_.report(caveats_);
-  return {};
+  return history;
 }
 
-// Identical rows count as often as they occur in the one source that has most of them. Returns whether any row
-// was repeated.
-Result<bool> FileSide::visit_once(Sorter& records, const RecordVisitor& visit, const RecordVisitor& visit_repeated) {
+// If the sources may overlap, identical rows count as often as they occur in the one source that has most of them.
+Result<void> FileSide::visit_once(Sorter& records, bool may_overlap, const RecordVisitor& visit,
+                                  const RecordVisitor& visit_repeated) {
   std::optional<std::uint64_t> fingerprint;
   std::uint32_t first_source = 0;
   std::uint32_t source = 0;
@@ -131,6 +133,7 @@ Result<bool> FileSide::visit_once(Sorter& records, const RecordVisitor& visit, c
   TRY(records.for_each([&](std::string_view item) {
     const auto next_fingerprint = unpack<std::uint64_t>(item);
     const auto next_source = unpack<std::uint32_t>(item);
+    const std::string_view exclusion = unpack_text(item);
     if (next_fingerprint != fingerprint) {
       counted = 0;
       first_source = next_source;
@@ -138,16 +141,16 @@ Result<bool> FileSide::visit_once(Sorter& records, const RecordVisitor& visit, c
     in_source = next_fingerprint == fingerprint && next_source == source ? in_source + 1 : 1;
     fingerprint = next_fingerprint;
     source = next_source;
-    if (in_source > counted) {
+    if (in_source > counted || !may_overlap) {
       counted = in_source;
-      visit(Record(item), "");
+      visit(Record(item), exclusion);
     } else {
-      ++repeated_count;
+      if (exclusion.empty()) ++repeated_count;
       visit_repeated(Record(item), fmt::format("repeats a row of {}", sources_[first_source].name));
     }
     return Result<void>();
   }));
-  if (repeated_count == 0) return false;
+  if (repeated_count == 0) return {};
   if (rules_.file.overlap == FileOptions::Overlap::skip)
     caveats_.notes.push_back(fmt::format("Rows excluded because an earlier file has them: {}.", repeated_count));
   else
@@ -155,7 +158,7 @@ Result<bool> FileSide::visit_once(Sorter& records, const RecordVisitor& visit, c
         fmt::format("rows were excluded because an earlier file has identical rows: {}. Set [file] overlap = skip if "
                     "the files overlap, or keep if these are separate payments.",
                     repeated_count));
-  return true;
+  return {};
 }
 
 }  // namespace hanse::reconcile

@@ -4,36 +4,40 @@
 // twice.
 #pragma once
 
+#include "apps/reconcile/accounts/history.hpp"
 #include "apps/reconcile/sides/file_records.hpp"
 #include "apps/reconcile/sides/file_sources.hpp"
-#include "apps/reconcile/statements/statement_rows.hpp"
 
 namespace hanse::reconcile {
 
 class FileSide {
  public:
   // The arguments must outlive this object.
-  FileSide(const FileSources& sources, const Rules& rules)
-      : sources_(sources.list()), rules_(rules), currencies_(rules.amount.currency), caveats_{sources.notes()} {}
+  FileSide(const FileSources& sources, const Rules& rules, std::vector<Statement> carried)
+      : sources_(sources.list()),
+        rules_(rules),
+        statements_(std::move(carried)),
+        currencies_(rules.amount.currency),
+        caveats_{sources.notes()} {}
 
   // Loads the lookup tables and surveys the first source, so that most errors appear before the slow scan of the
   // ledger.
   Result<void> prepare();
   // Passes every row to one of the visitors in `options`, or to `visit_repeated`. `options.truncated_ids` are the
   // fields in which the ledger has intact long ids.
-  Result<void> read(FileRecordOptions options, const RecordVisitor& visit_repeated);
+  Result<History> read(FileRecordOptions options, const RecordVisitor& visit_repeated);
 
   // These describe the files that have been read.
   std::uint64_t row_count() const { return row_count_; }
   const Caveats& caveats() const { return caveats_; }
-  const StatementFindings& statements() const { return statements_; }
   std::string describe_formats() const { return fmt::format("{}", fmt::join(formats_, "; ")); }
 
  private:
   Result<void> survey(const FileSource& source);
   void check_other_sheets(const FileSource& source);
   void add_caveats(const FileSource& source, const Caveats& caveats);
-  Result<bool> visit_once(Sorter& records, const RecordVisitor& visit, const RecordVisitor& visit_repeated);
+  Result<void> visit_once(Sorter& records, bool may_overlap, const RecordVisitor& visit,
+                          const RecordVisitor& visit_repeated);
 
   const std::vector<FileSource>& sources_;
   const Rules& rules_;
@@ -41,7 +45,7 @@ class FileSide {
   std::optional<SurveyedFile> surveyed_;  // none for an empty sheet
   std::uint64_t row_count_ = 0;
   std::set<std::string> formats_;
-  StatementFindings statements_;
+  std::vector<Statement> statements_;
   CurrencyCheck currencies_;
   Caveats caveats_;
 };

@@ -83,6 +83,9 @@ Result<void> FileSources::add_input(const NamedFile& file, const FileOptions& op
     FileSource unpacked{path, fmt::format("{}/{}", source.name, excerpt(member, 200)), options.read};
     unpacked.options.display_name = unpacked.name;
     TRY(archive->extract(i, path));
+    if (const auto reader = open_business_file(path, unpacked.options);
+        !reader && reader.error().code == Code::not_supported)
+      return fail(reader.error(), "{}; or set [file] members to the files to read, such as *.xml", reader.error().text);
     TRY(add_sheets(unpacked, options));
   }
   const std::string names = printable(excerpt(fmt::format("{}", fmt::join(skipped, ", ")), 400));

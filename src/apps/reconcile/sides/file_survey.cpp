@@ -7,8 +7,9 @@
 #include <deque>
 #include <ranges>
 
-#include "apps/reconcile/sides/stray_payments.hpp"
-#include "apps/reconcile/statements/statement_rows.hpp"
+#include "apps/reconcile/sides/filter_survey.hpp"
+#include "apps/reconcile/sides/stray_numbers.hpp"
+#include "apps/reconcile/statements/statement_reader.hpp"
 #include "apps/reconcile/values/format_survey.hpp"
 #include "base/text_encoding.hpp"
 
@@ -19,14 +20,14 @@ using tabular::CellType;
 
 bool has_text(const tabular::Cell& cell) { return !trimmed(cell.text).empty(); }
 
-std::string row_excerpt(const tabular::Row& row) {
+std::string row_text(const tabular::Row& row) {
   std::string text;
   for (const tabular::Cell& cell : row.cells) {
     if (!has_text(cell)) continue;
     if (!text.empty()) text += " | ";
     text += trimmed(cell.text);
   }
-  return excerpt(text, 200);
+  return text;
 }
 
 std::string_view extract(const RE2& pattern, std::string_view text) {
@@ -36,21 +37,10 @@ std::string_view extract(const RE2& pattern, std::string_view text) {
   return {groups[count - 1].data(), groups[count - 1].size()};
 }
 
-// Recognises a row that was quoted as a whole, or appended with another separator.
-bool has_joined_cells(std::string_view text, std::size_t column_count) {
-  return std::ranges::any_of(std::string_view(",;|\t"), [&](char separator) {
-    std::size_t count = 0;
-    bool has_number = false;
-    for (const auto part : std::views::split(text, separator)) {
-      ++count;
-      has_number = has_number || FormatSurvey().add_number(trimmed({part.begin(), part.end()}), 0);
-    }
-    return has_number && count >= std::min<std::size_t>(column_count, 3);
-  });
-}
-
-bool is_ascii_text(std::string_view text) {
-  return std::ranges::all_of(text, [](unsigned char c) { return c < 0x80; });
+// Some banks write every OFX amount without a sign. These types have only one direction.
+std::string_view sign_of_ofx_type(std::string_view type) {
+  if (type == "DEBIT" || type == "DIRECTDEBIT" || type == "CHECK" || type == "CASH") return "DR";
+  return type == "CREDIT" || type == "DEP" || type == "DIRECTDEP" ? "CR" : "";
 }
 
 // In COBOL's signed numbers, the last character stands for a digit and the sign.
@@ -72,9 +62,6 @@ class FileSurveyor {
     references_.push_back(rules.time.clock_column);
     std::ranges::copy(filter_columns(rules.file_conditions), std::back_inserter(references_));
     buffers_.resize(references_.size());
-    for (const Condition& condition : rules.file_conditions)
-      if (condition.effect == Condition::Effect::require)
-        unseen_values_.insert(condition.values.begin(), condition.values.end());
   }
 
   Result<SurveyedFile> run(tabular::Reader& reader) {
@@ -85,12 +72,12 @@ class FileSurveyor {
     for (const std::string& reference : references_)
       columns_.push_back(reference.empty() ? SIZE_MAX : TRY(header_.find(reference)));
     if (!is_statement_) find_currency_column();
-    detector_.emplace(header_, rules_);
+    filters_.emplace(rules_, file_.info, std::span(columns_).subspan(saved_.cells.size() + 1), header_.names.size());
     std::deque<std::string> footer;
     for (;;) {
       const tabular::Row* row = TRY(reader.next());
       if (row == nullptr) break;
-      if (row->number <= header_.row && !is_statement_) check_title(*row);
+      if (row->number == header_.row && has_amount(*row)) has_amount_in_header_ = true;
       if (row->number == header_.row || row->number == 0 || std::ranges::none_of(row->cells, has_text)) continue;
       ++file_.row_count;
       check_quotes(*row);
@@ -102,9 +89,9 @@ class FileSurveyor {
       saved_.load(footer.front());
       file_.footer_start = saved_.number;
     }
-    file_.header = header_;
+    file_.statements = take_statements(reader);
     note_unread_data();
-    note_unseen_values();
+    filters_->report(file_.footer_start, file_.caveats);
     TRY(decide_formats());
     TRY(decide_debit_sign());
     return std::move(file_);
@@ -115,9 +102,6 @@ class FileSurveyor {
     if (rules_.amount.file_column.empty())
       return fail(Code::bad_config, "the rules ignore the statement's amounts; set chain and decimals in [amount]");
     if (references_[SavedRow::kCurrency].empty()) references_[SavedRow::kCurrency] = "currency";
-    for (const Condition& condition : rules_.file_conditions)
-      for (const std::string& column : condition.columns)
-        selects_status_ |= condition.effect == Condition::Effect::require && column_key(column) == "status";
     return {};
   }
 
@@ -127,18 +111,30 @@ class FileSurveyor {
       if (rules_.amount.detects_currency_column && column == SIZE_MAX) column = header_.find(name).value_or(SIZE_MAX);
   }
 
-  // header_row confirms that the rows above it are not payments, unless the header itself is one.
-  void check_title(const tabular::Row& row) {
-    const bool is_header = row.number == header_.row;
-    if ((is_header || !rules_.file.header_row) && !has_label(row, rules_.file.opening_labels) &&
-        !has_label(row, rules_.file.closing_labels) && detector_->check(row) != PaymentLikeness::none)
-      payment_in_title_row_ = row.number;
-    detector_->set_previous_row(is_header ? tabular::Row() : row);
+  bool has_amount(const tabular::Row& row) const {
+    return has_number({.cells = {row.at(columns_[SavedRow::kAmount]), row.at(columns_[SavedRow::kDebit])}});
+  }
+
+  bool is_ignored(const tabular::Row& row) const {
+    return rules_.file.ignored_rows && RE2::PartialMatch(row_text(row), *rules_.file.ignored_rows);
+  }
+
+  // Only a rule can set a number aside. header_row is such a rule. So is footer_rows, unless the row is a complete
+  // payment, which suggests that the footer is missing.
+  void check_unreconciled_row(const tabular::Row& row) {
+    using enum SavedRow::Kind;
+    const bool is_stray = (saved_.kind == title && row.number < header_.row && !rules_.file.header_row) ||
+                          saved_.kind == remark || (saved_.kind == total && !has_amount(row));
+    if (is_stray && stray_row_ == 0 && has_number(row) && !is_ignored(row)) stray_row_ = row.number;
+    if (rules_.file.footer_rows > 0 && saved_.kind == data && saved_.exclusion.empty() && has_amount(row) &&
+        (rules_.time.file_column.empty() || is_date(saved_.cells[SavedRow::kTime])) && !is_ignored(row))
+      last_payment_row_ = row.number;
   }
 
   void check_quotes(const tabular::Row& row) {
-    if (file_.info.format != tabular::Format::csv || has_swallowed_rows_) return;
-    has_swallowed_rows_ = detector_->has_swallowed_rows(row, file_.info.separator);
+    const std::size_t amount_column = std::min(columns_[SavedRow::kAmount], columns_[SavedRow::kDebit]);
+    if (file_.info.format != tabular::Format::csv || has_swallowed_rows_ || amount_column == SIZE_MAX) return;
+    has_swallowed_rows_ = has_swallowed_rows(row, file_.info.separator, header_.names.size(), amount_column);
     if (has_swallowed_rows_)
       file_.caveats.doubts.push_back(
           fmt::format("a quoted cell in row {} appears to contain other rows. Remove its stray quotes.", row.number));
@@ -206,7 +202,7 @@ class FileSurveyor {
   SavedRow::Kind classify(const tabular::Row& row) const {
     using enum SavedRow::Kind;
     if (is_statement_) {
-      const std::string_view status = row.at(kStatementStatusColumn).text;
+      const std::string_view status = row.at(statement_column("status")).text;
       if (status == kWrongTotalStatus) return wrong_total;
       if (status == kUnreadableStatus) return unreadable;
       return status == kNoteStatus ? note : data;
@@ -233,93 +229,40 @@ class FileSurveyor {
         !first.empty() && !is_digit(first[0]) && (first.find_first_of(" :#*") != first.npos || (first[0] & 0x80) != 0);
     if (rules_.amount.file_column.empty() || first.empty() || std::ranges::count_if(row.cells, has_text) > 1)
       return data;
-    if (has_joined_cells(first, header_.names.size())) return joined;
-    return is_prose ? remark : data;
+    if (is_ignored(row)) return title;
+    return is_prose || (has_number(row) && first.find_first_of(",;|\t") != first.npos) ? remark : data;
   }
 
   void note_unread_data() {
     std::vector<std::string>& doubts = file_.caveats.doubts;
-    if (payment_in_title_row_ > 0 && payment_in_title_row_ == header_.row)
-      doubts.push_back(
-          fmt::format("the header in row {} looks like a payment. Correct [file] header_row, or set it to none.",
-                      payment_in_title_row_));
-    else if (payment_in_title_row_ > 0)
-      doubts.push_back(
-          fmt::format("row {} looks like a payment, but is above the header. Move it below the header, or "
-                      "set [file] header_row = {} if it is not a payment.",
-                      payment_in_title_row_, *header_.row));
+    if (has_amount_in_header_)
+      doubts.emplace_back(
+          "the header has a number in the amount's column. Correct [file] header_row, or set it to none.");
+    if (stray_row_ > 0 && stray_row_ < file_.footer_start)
+      doubts.push_back(fmt::format(
+          "row {} has a number, but is not a row of the table. If it is no payment, set [file] {}, or ignore = a "
+          "pattern that matches it.",
+          stray_row_,
+          stray_row_ < header_.row ? fmt::format("header_row = {}", header_.row.value_or(0)) : "footer_rows"));
     if (last_payment_row_ >= file_.footer_start)
       doubts.push_back(
-          fmt::format("row {} looks like a payment, but is in the footer. Lower [file] footer_rows, or add "
-                      "the row's label to total_labels.",
+          fmt::format("row {} is in the footer, but has all that a payment has. Lower [file] footer_rows, or set "
+                      "ignore = a pattern "
+                      "that matches the row.",
                       last_payment_row_));
-    if (filter_error_row_ > 0)
-      doubts.push_back(
-          fmt::format("a filter excludes row {} because of an error cell. Correct the cell.", filter_error_row_));
-    if (cut_row_ > 0 && cut_row_ == file_.last_data_row && short_row_count_ == 1)
-      doubts.push_back(
-          fmt::format("a filter excludes row {} because the row ends before the filter's column, so the "
-                      "file may be cut short. Get a complete file.",
-                      cut_row_));
-    if (unbooked_count_ > 0)
-      file_.caveats.notes.push_back(fmt::format("Entries excluded because they are not booked: {}.", unbooked_count_));
     if (file_.info.sheets.size() > 1 && rules_.file.sheets.empty() && rules_.file.read.sheet != "*")
       file_.caveats.notes.push_back(
           fmt::format("The workbook has {} sheets, and only \"{}\" was read. [file] sheet selects another.",
                       file_.info.sheets.size(), printable(file_.info.sheet)));
   }
 
-  // A mistyped or garbled value of [file.only] would silently exclude rows.
-  void note_unseen_values() {
-    if (unseen_values_.empty() || !has_excluded_rows_) return;
-    const std::string values = printable(excerpt(fmt::format("\"{}\"", fmt::join(unseen_values_, "\", \"")), 200));
-    const bool is_guessed = !rules_.file.read.encoding && !tabular::is_workbook(file_.info.format) &&
-                            file_.info.encoding >= tabular::Encoding::gb18030;
-    if (is_guessed && !has_seen_non_ascii_value_ && !std::ranges::all_of(unseen_values_, is_ascii_text))
-      file_.caveats.doubts.push_back(
-          fmt::format("no row has {} from [file.only], and the encoding {} is a guess. Set [file] encoding.", values,
-                      name_of(file_.info.encoding)));
-    else file_.caveats.notes.push_back(fmt::format("Rows were excluded, and no row has {} from [file.only].", values));
-  }
-
-  // A filter cannot tell whether a payment belongs to the run if the cell that excludes the payment is damaged.
-  void check_exclusion(const tabular::Row& row) {
-    for (std::size_t i = saved_.cells.size() + 1; i < columns_.size(); ++i) {
-      if (references_[i] != saved_.filter.exclusion) continue;
-      const tabular::Cell cell = row.at(columns_[i]);
-      const auto names_cell = [&](const Condition& condition) {
-        return condition.values.contains(fold_text(cell.text));
-      };
-      const bool is_error = cell.type == CellType::error || cell.text == "#N/A" || cell.text == "#REF!";
-      if (is_error && std::ranges::none_of(rules_.file_conditions, names_cell)) filter_error_row_ = row.number;
-      if (columns_[i] >= row.cells.size() && file_.info.format == tabular::Format::csv && short_row_count_ == 1 &&
-          detector_->check(row) != PaymentLikeness::none)
-        cut_row_ = row.number;
-    }
-  }
-
-  void filter_row(const tabular::Row& row) {
-    const std::size_t first = saved_.cells.size() + 1;
-    // A reversal has the opposite sign of its payment, so a range of amounts would keep only one of the two.
-    const bool is_reversal = is_statement_ && row.at(kStatementReversalColumn).text == "true";
-    saved_.filter = apply_filters(rules_.file_conditions, rules_, [&](std::size_t i) {
-      const std::size_t column = columns_[first + i];
-      return is_reversal && column == kStatementAmountColumn ? tabular::Cell() : row.at(column);
-    });
-    if (saved_.kind != SavedRow::Kind::data) return;
-    if (row.cells.size() < header_.names.size()) ++short_row_count_;
-    if (!saved_.filter.exclusion.empty()) check_exclusion(row);
-    else if (rules_.file.footer_rows > 0 && detector_->check(row) == PaymentLikeness::dated)
-      last_payment_row_ = row.number;
-    if (is_statement_ && !selects_status_ && row.at(kStatementStatusColumn).text != "booked") {
-      saved_.filter.exclusion = "status";
-      ++unbooked_count_;
-    }
-    has_excluded_rows_ |= !saved_.filter.exclusion.empty();
-    for (std::size_t i = first; i < columns_.size() && !unseen_values_.empty(); ++i) {
-      const std::string value = fold_text(row.at(columns_[i]).text);
-      if (unseen_values_.erase(value) > 0 && !is_ascii_text(value)) has_seen_non_ascii_value_ = true;
-    }
+  void read_unit(const tabular::Row& row) {
+    unit_.clear();
+    if (file_.info.format == tabular::Format::ofx) unit_ = sign_of_ofx_type(row.at(statement_column("type")).text);
+    for (const std::size_t i : {SavedRow::kAmount, SavedRow::kDebit})
+      if (const tabular::Cell& cell = saved_.cells[i]; !cell.unit.empty() && cell.text != "0")
+        unit_.append(" ").append(cell.unit);
+    saved_.unit = unit_;
   }
 
   bool is_balance_line() const {
@@ -331,10 +274,12 @@ class FileSurveyor {
     saved_.number = row.number;
     saved_.kind = classify(row);
     if (is_balance_line()) find_balance(row);
-    filter_row(row);
-    excerpt_ = saved_.kind == SavedRow::Kind::data ? "" : row_excerpt(row);
+    filters_->apply(row, saved_);
+    read_unit(row);
+    if (!is_statement_) check_unreconciled_row(row);
+    excerpt_ = saved_.kind == SavedRow::Kind::data ? "" : excerpt(row_text(row), 200);
     saved_.text =
-        saved_.kind >= SavedRow::Kind::note ? row.at(kStatementDescriptionColumn).text : std::string_view(excerpt_);
+        saved_.kind >= SavedRow::Kind::note ? row.at(statement_column("description")).text : std::string_view(excerpt_);
     saved_.save(item_);
     file_.rows.add(item_);
   }
@@ -358,7 +303,7 @@ class FileSurveyor {
     for (std::size_t i = 0; i <= SavedRow::kBalance; ++i) survey_number(cells[i], surveys_[SavedRow::kAmount]);
     if (is_balance_line()) return;
     file_.last_data_row = saved_.number;
-    const bool is_marked_debit = saved_.filter.is_negative && rules_.amount.debit_column.empty();
+    const bool is_marked_debit = saved_.marks.is_negative && rules_.amount.debit_column.empty();
     for (const auto separator : {DecimalSeparator::point, DecimalSeparator::comma}) {
       const auto debit =
           parse_local_number(cells[is_marked_debit ? SavedRow::kAmount : SavedRow::kDebit].text, separator);
@@ -427,26 +372,20 @@ class FileSurveyor {
   std::vector<std::size_t> columns_;
   std::vector<std::string> buffers_;
   std::vector<FormatSurvey> surveys_;  // by saved cell
-  std::optional<PaymentDetector> detector_;
+  std::optional<FilterSurvey> filters_;
   bool has_swallowed_rows_ = false;
-  std::uint64_t payment_in_title_row_ = 0;  // These four are the last such row, or 0.
-  std::uint64_t last_payment_row_ = 0;
-  std::uint64_t filter_error_row_ = 0;
-  std::uint64_t cut_row_ = 0;
-  std::uint64_t short_row_count_ = 0;  // Some programs omit empty cells at the end of each row.
+  bool has_amount_in_header_ = false;
+  std::uint64_t stray_row_ = 0;         // the first such row, or 0
+  std::uint64_t last_payment_row_ = 0;  // These three are the last such row, or 0.
   std::uint64_t positive_debit_row_ = 0;
   std::uint64_t negative_debit_row_ = 0;
-  std::set<std::string> unseen_values_;  // of [file.only]
   bool is_statement_ = false;
-  bool selects_status_ = false;
-  std::uint64_t unbooked_count_ = 0;
-  bool has_seen_non_ascii_value_ = false;
-  bool has_excluded_rows_ = false;
   bool has_readable_dates_ = false;
   std::string first_date_;
   SavedRow saved_;
   std::string date_and_clock_;
   std::string excerpt_;
+  std::string unit_;
   std::string item_;
 };
 
@@ -456,9 +395,8 @@ void SavedRow::save(std::string& item) const {
   item.clear();
   pack(item, number);
   item += static_cast<char>(kind);
-  item += static_cast<char>(filter.is_negative);
-  pack_text(item, filter.exclusion);
-  pack_text(item, text);
+  item.append(reinterpret_cast<const char*>(&marks), sizeof marks);
+  for (const std::string_view one : {exclusion, unit, text}) pack_text(item, one);
   for (const tabular::Cell& cell : cells) {
     item += static_cast<char>(cell.type);
     pack_text(item, cell.text);
@@ -468,9 +406,8 @@ void SavedRow::save(std::string& item) const {
 void SavedRow::load(std::string_view item) {
   number = unpack<std::uint64_t>(item);
   kind = static_cast<Kind>(unpack<std::uint8_t>(item));
-  filter.is_negative = unpack<std::uint8_t>(item) != 0;
-  filter.exclusion = unpack_text(item);
-  text = unpack_text(item);
+  item.remove_prefix(item.copy(reinterpret_cast<char*>(&marks), sizeof marks));
+  for (std::string_view* one : {&exclusion, &unit, &text}) *one = unpack_text(item);
   cells.clear();
   while (!item.empty()) cells.push_back({static_cast<CellType>(unpack<std::uint8_t>(item)), unpack_text(item)});
 }

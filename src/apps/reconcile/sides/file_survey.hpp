@@ -6,7 +6,7 @@
 
 #include <bitset>
 
-#include "apps/reconcile/ledger.hpp"
+#include "apps/reconcile/accounts/statement.hpp"
 #include "apps/reconcile/sides/header.hpp"
 #include "apps/reconcile/sides/row_filter.hpp"
 #include "apps/reconcile/storage/spool.hpp"
@@ -23,7 +23,6 @@ struct SavedRow {
     total,
     amount_only,  // a total without a label, if it equals the sum
     remark,       // a single cell of text, which is a footer if no data follows
-    joined,       // a single cell that contains the cells of a row
     malformed,
     opening_balance,
     closing_balance,
@@ -43,7 +42,15 @@ struct SavedRow {
 
   std::uint64_t number = 0;
   Kind kind = Kind::data;
-  FilterResult filter;
+  std::string_view exclusion;  // Of a reversal, only one that must also apply to its payment.
+  struct Marks {
+    bool is_negative = false;
+    bool is_unbooked = false;
+    bool is_reversal = false;
+    bool is_excluded_alone = false;  // True for a reversal that the filters would exclude by its own cells.
+    bool has_booking_date = false;
+  } marks;
+  std::string_view unit;  // what the amount's format or the entry's type says about its currency and sign
   std::string_view text;  // the start of the whole row, unless it is data
   std::vector<tabular::Cell> cells;
 
@@ -54,7 +61,7 @@ struct SavedRow {
 struct SurveyedFile {
   Spool rows;
   tabular::FileInfo info;
-  Header header;
+  std::vector<Statement> statements;        // empty for a table
   std::uint64_t row_count = 0;              // without the header and empty rows
   std::uint64_t footer_start = UINT64_MAX;  // the number of the first of the footer_rows
   std::uint64_t last_data_row = 0;

@@ -2,6 +2,7 @@
 // Copyright the Hanse authors
 #include "apps/reconcile/sides/money_checks.hpp"
 
+#include <numeric>
 #include <ranges>
 
 #include "apps/reconcile/values/text.hpp"
@@ -16,6 +17,11 @@ std::string common_codes(std::string_view first, std::string_view second) {
     for (const auto other : std::views::split(second, ' '))
       if (std::ranges::equal(code, other)) common.append(common.empty() ? "" : " ").append(code.begin(), code.end());
   return common;
+}
+
+Amount sum_of(const std::vector<Amount>& amounts) {
+  return std::accumulate(amounts.begin(), amounts.end(), Amount(),
+                         [](Amount sum, const Amount& one) { return sum += one; });
 }
 
 }  // namespace
@@ -63,30 +69,71 @@ void BalanceCheck::add_movement(std::uint64_t row, const Amount& amount, const s
 }
 
 void BalanceCheck::add_line(bool is_closing, const Amount& balance) {
-  line_sums_[is_closing ? 1 : 0] += balance;
-  ++line_counts_[is_closing ? 1 : 0];
+  (is_closing ? closings_ : openings_).push_back(balance);
+}
+
+void BalanceCheck::add_day(std::int64_t day) {
+  if (latest_day_ && day != *latest_day_) orders_[day < *latest_day_ ? 1 : 0].has_step = true;
+  latest_day_ = day;
+}
+
+// Without the dates, a file with a gap could pass for a complete one in the other order.
+bool BalanceCheck::is_possible(bool is_newest_first) const {
+  return orders_[is_newest_first ? 1 : 0].has_step || !orders_[is_newest_first ? 0 : 1].has_step;
 }
 
 std::string BalanceCheck::explain_lines() const {
-  const Amount computed = Amount(line_sums_[0]) += movements_;
-  if (line_counts_[0] != line_counts_[1] || computed == line_sums_[1]) return {};
-  return fmt::format("the opening balance {} plus the movements {} is {}", line_sums_[0].to_text(),
+  const Amount computed = sum_of(openings_) += movements_;
+  if (openings_.size() != closings_.size() || computed == sum_of(closings_)) return {};
+  return fmt::format("the opening balance {} plus the movements {} is {}", sum_of(openings_).to_text(),
                      movements_.to_text(), computed.to_text());
 }
 
-void BalanceCheck::report(bool expects_column, bool expects_lines, Caveats& caveats) const {
-  const Order& order = *std::ranges::min_element(orders_, {}, &Order::wrong_count);
+void BalanceCheck::finish_column(Statement& statement, Caveats& caveats) const {
+  const bool is_newest_first =
+      !is_possible(false) || (is_possible(true) && orders_[1].wrong_count < orders_[0].wrong_count);
+  const Order& order = orders_[is_newest_first ? 1 : 0];
+  if (!order.start) {
+    if (movement_count_ > 0) caveats.doubts.emplace_back("no row has a balance. Correct [amount] balance.");
+    return;
+  }
   if (order.wrong_count > 0)
     caveats.doubts.push_back(
         fmt::format("the balance in row {} does not follow from the row before it, so a row is missing or wrong. Rows "
                     "with this fault: {}.",
                     order.first_wrong_row, order.wrong_count));
-  if (expects_column && movement_count_ > 0 && !order.start)
-    caveats.doubts.emplace_back("no row has a balance. Correct [amount] balance.");
-  if (expects_lines && (line_counts_[0] == 0 || line_counts_[0] != line_counts_[1]))
+  statement.closing = is_newest_first ? *order.start : Amount(*order.start) += movements_;
+  statement.is_closing_stated = true;
+}
+
+void BalanceCheck::finish_lines(bool are_separate, Statement& statement, Caveats& caveats) const {
+  if (openings_.empty() || openings_.size() != closings_.size()) {
     caveats.doubts.push_back(fmt::format(
         "the file has {} opening and {} closing balances, so it may be incomplete. Check it, and the labels in [file].",
-        line_counts_[0], line_counts_[1]));
+        openings_.size(), closings_.size()));
+    return;
+  }
+  statement.is_opening_stated = true;
+  statement.is_closing_stated = true;
+  for (const bool is_newest_first : {false, true}) {
+    const auto &before = is_newest_first ? openings_ : closings_, &after = is_newest_first ? closings_ : openings_;
+    if (are_separate || !is_possible(is_newest_first) || !std::equal(after.begin() + 1, after.end(), before.begin()))
+      continue;
+    statement.opening = is_newest_first ? openings_.back() : openings_.front();
+    statement.closing = is_newest_first ? closings_.front() : closings_.back();
+    return;
+  }
+  statement.opening = sum_of(openings_);
+  statement.closing = sum_of(closings_);
+  if (!are_separate)
+    caveats.doubts.emplace_back(
+        "an opening balance differs from the closing balance before it, so a part of the file is missing. Get a "
+        "complete file, or set [file] separate_accounts = true.");
+}
+
+void BalanceCheck::finish(const Rules& rules, Statement& statement, Caveats& caveats) const {
+  if (!rules.amount.balance_column.empty()) finish_column(statement, caveats);
+  if (!rules.file.opening_labels.empty()) finish_lines(rules.file.has_separate_accounts, statement, caveats);
 }
 
 }  // namespace hanse::reconcile

@@ -3,8 +3,8 @@
 // Checks that a file's amounts are in one currency, and that they explain its balances.
 #pragma once
 
-#include "apps/reconcile/ledger.hpp"
-#include "apps/reconcile/values/amount.hpp"
+#include "apps/reconcile/accounts/statement.hpp"
+#include "apps/reconcile/rules.hpp"
 
 namespace hanse::reconcile {
 
@@ -25,30 +25,37 @@ class CurrencyCheck {
   std::string conflict_;  // the first currency that fits none of them
 };
 
-// Add the rows of one file in their order, which may be oldest first or newest first.
+// Finds the balances of a table. Add its rows in their order, which may be oldest first or newest first.
 class BalanceCheck {
  public:
   // `balance` is the value of the balance column, which is the balance after the movement.
   void add_movement(std::uint64_t row, const Amount& amount, const std::optional<Amount>& balance);
   void add_line(bool is_closing, const Amount& balance);
+  void add_day(std::int64_t day);
 
   // Returns why the opening and closing balances are wrong, or an empty string.
   std::string explain_lines() const;
-  // Adds a doubt if the balance column is wrong, or if balances that the rules name are missing.
-  void report(bool expects_column, bool expects_lines, Caveats& caveats) const;
+  // Sets the statement's balances. Adds a doubt if the balances do not continue from row to row, or if those that the
+  // rules name are missing.
+  void finish(const Rules& rules, Statement& statement, Caveats& caveats) const;
 
  private:
   struct Order {
     std::optional<Amount> start;  // the balance at the top of the file that the latest row implies
     std::uint64_t wrong_count = 0;
     std::uint64_t first_wrong_row = 0;
+    bool has_step = false;  // True if a day follows an earlier one in this order.
   };
 
-  std::array<Order, 2> orders_;
+  bool is_possible(bool is_newest_first) const;
+  void finish_column(Statement& statement, Caveats& caveats) const;
+  void finish_lines(bool are_separate, Statement& statement, Caveats& caveats) const;
+
+  std::array<Order, 2> orders_;  // oldest first, and newest first
+  std::optional<std::int64_t> latest_day_;
   Amount movements_;
   std::uint64_t movement_count_ = 0;
-  std::array<Amount, 2> line_sums_;  // These two have the opening balances first.
-  std::array<std::uint64_t, 2> line_counts_{};
+  std::vector<Amount> openings_, closings_;
 };
 
 }  // namespace hanse::reconcile

@@ -6,6 +6,13 @@
 
 namespace hanse::reconcile {
 
+bool is_error_cell(const tabular::Cell& cell) {
+  const std::string_view text = cell.text;
+  if (cell.type != tabular::CellType::text || text.empty()) return cell.type == tabular::CellType::error;
+  if (text[0] == '=') return !text.starts_with("=\"");
+  return text[0] == '#' && (std::string_view("!?#").contains(text.back()) || text.starts_with("#N"));
+}
+
 // Filters run before the column's format is known, so a value counts only if all its readings give the same result.
 bool passes_test(const Condition& condition, const tabular::Cell& cell, const Rules& rules) {
   std::string buffer;

@@ -5,15 +5,35 @@
 
 #include "apps/reconcile/rules.hpp"
 #include "apps/reconcile/storage/record.hpp"
+#include "base/text_encoding.hpp"
 
 namespace hanse::reconcile {
 
-// Receives each data row. `exclusion` is the column of the filter that excludes the row, or is empty.
+// Receives each data row. `exclusion` is empty, or is the reason for Results::exclude().
 using RecordVisitor = std::function<void(Record record, std::string_view exclusion)>;
+
+// Excluded rows move the balance too, so their repeats must also be found. A row that was excluded before has not been
+// compared, though, and one that is not booked moves nothing.
+inline bool can_repeat(Record record, std::string_view exclusion) {
+  return exclusion.empty() || !record.has(kUnbooked);
+}
+inline std::uint64_t repeat_key(Record record, std::string_view exclusion) {
+  return exclusion.empty() ? record.fingerprint() : ~record.fingerprint();
+}
+
+// What is known about the value by which a condition selects a row.
+enum class Evidence : std::uint8_t {
+  none,   // The cell is empty or an error.
+  read,   // The cell has a value that the condition does not list.
+  named,  // The condition lists the value.
+};
 
 struct FilterResult {
   std::string_view exclusion;
+  Evidence evidence = Evidence::none;  // of the best reason to exclude the row
+  std::string_view column;             // of that reason
   bool is_negative = false;
+  Evidence sign_evidence = Evidence::named;
 };
 
 // Returns the columns of all conditions, in order.
@@ -27,20 +47,34 @@ inline std::vector<std::string> filter_columns(const std::vector<Condition>& con
 // Applies a range or a pattern. A value that cannot be compared gives the result that keeps the row.
 bool passes_test(const Condition& condition, const tabular::Cell& cell, const Rules& rules);
 
+// Returns true for a workbook's error cell, and for an error or a formula that a spreadsheet has saved as text.
+bool is_error_cell(const tabular::Cell& cell);
+
 // `cell_of` takes an index into filter_columns() and returns the row's cell.
 FilterResult apply_filters(const std::vector<Condition>& conditions, const Rules& rules, const auto& cell_of) {
   FilterResult result;
   std::size_t column = 0;
   for (const Condition& condition : conditions) {
-    bool is_true = false;
+    const bool is_list = condition.test == Condition::Test::equals;
+    bool is_true = false, has_value = false, has_error = false;
     for (const std::size_t end = column + condition.columns.size(); column < end; ++column) {
       if (is_true) continue;
       const tabular::Cell cell = cell_of(column);
-      is_true = condition.test == Condition::Test::equals ? condition.values.contains(fold_text(cell.text))
-                                                          : passes_test(condition, cell, rules);
+      const std::string folded = is_list ? fold_text(cell.text) : "";
+      is_true = is_list ? condition.values.contains(folded) : passes_test(condition, cell, rules);
+      has_value |= !(is_list ? std::string_view(folded) : trimmed(cell.text)).empty();
+      has_error = is_error_cell(cell) || (has_error && !is_true);
     }
-    if (condition.effect == Condition::Effect::make_negative) result.is_negative = is_true;
-    else if (is_true == (condition.effect == Condition::Effect::exclude)) result.exclusion = condition.columns[0];
+    Evidence evidence = has_value && !has_error ? Evidence::read : Evidence::none;
+    if (is_true && (is_list || (condition.pattern && !has_error))) evidence = Evidence::named;
+    if (condition.effect == Condition::Effect::make_negative) {
+      result.is_negative = is_true;
+      result.sign_evidence = evidence;
+    } else if (is_true == (condition.effect == Condition::Effect::exclude) && evidence >= result.evidence) {
+      result.exclusion = condition.exclusion;
+      result.evidence = evidence;
+      result.column = condition.columns[0];
+    }
   }
   return result;
 }

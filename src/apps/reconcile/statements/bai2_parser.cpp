@@ -18,6 +18,9 @@ struct BaiRecordKind {
 constexpr BaiRecordKind kBaiRecordKinds[] = {{"01,", 0, 1},  {"02,", 1, 1},  {"03,", 2, 1},  {"16,", 3, 0},
                                              {"49,", 3, -1}, {"98,", 2, -1}, {"99,", 1, -1}, {"88,"}};
 
+// Reversals, corrections and returned items.
+constexpr int kBaiReturnTypes[] = {168, 252, 254, 255, 257, 258, 266, 268, 468, 552, 554, 555, 557, 558, 566, 568};
+
 const BaiRecordKind* find_bai_kind(std::string_view text) {
   for (const BaiRecordKind& kind : kBaiRecordKinds)
     if (text.starts_with(kind.code)) return &kind;
@@ -117,8 +120,8 @@ class Bai2Parser final : public StatementParser {
                       std::exchange(control_totals_[level], {}));
     if (level > 1) control_totals_[level - 1] += stated.value_or(Amount());
     if (kind_->code != "49,") return {};
-    if (stated_credits_) rows_.check_total("the total of credits", stated_credits_, rows_.statement().credits);
-    if (stated_debits_) rows_.check_total("the total of debits", stated_debits_, rows_.statement().debits);
+    if (stated_credits_) rows_.check_total("the total of credits", stated_credits_, rows_.totals().credits);
+    if (stated_debits_) rows_.check_total("the total of debits", stated_debits_, rows_.totals().debits);
     return rows_.end_statement(false);
   }
 
@@ -126,7 +129,6 @@ class Bai2Parser final : public StatementParser {
     std::array<std::string_view, 6> fields;  // receiver, originator, status, date, time, currency
     for (std::string_view& field : fields) field = consume_bai_field(record);
     date_ = to_iso_date(fields[3]);
-    rows_.findings().add_day(date_);
     group_currency_ = fields[5].empty() ? "USD" : fields[5];
     if (fields[2] != "1" && !fields[2].empty())
       rows_.add_remark(kUnreadableStatus,
@@ -143,7 +145,8 @@ class Bai2Parser final : public StatementParser {
 
   void read_account(std::string_view record) {
     Statement& statement = rows_.statement();
-    statement.id = date_;
+    statement.name = date_;
+    rows_.add_day(date_);
     statement.account = consume_bai_field(record);
     statement.currency = consume_bai_field(record);
     if (statement.currency.empty()) statement.currency = group_currency_;
@@ -182,7 +185,7 @@ class Bai2Parser final : public StatementParser {
     entry.value_date = value_date;
     entry.bank_reference = consume_bai_field(record);
     entry.reference = consume_bai_field(record);
-    entry.is_reversal = type == 252 || type == 552;
+    entry.is_reversal = std::ranges::count(kBaiReturnTypes, type) > 0;
     std::string text(trimmed(record));
     std::ranges::replace(text, '\n', ' ');
     entry.description = text;

@@ -20,7 +20,8 @@ constexpr std::size_t kCamtValueSizeMax = 64 << 10;
 // The values of a statement, a balance, an entry and an entry's detail, in this order. An amount's currency follows it.
 // clang-format off: tables
 enum CamtValue : std::uint8_t {
-  kCamtId, kCamtAccount, kCamtCurrency, kStatedCount, kStatedCredits, kStatedDebits,
+  kCamtId, kCamtAccount, kCamtCurrency, kCamtNumber, kCamtLegalNumber, kCamtFrom, kCamtTo,
+  kStatedCount, kStatedCredits, kStatedDebits,
   kBalanceType, kBalanceAmount, kBalanceCurrency, kBalanceSign, kBalanceDate,
   kEntryAmount, kEntryCurrency, kEntrySign, kEntryReversal, kEntryStatus, kEntryDate, kEntryValueDate,
   kEntryReference, kEntryBankReference, kEntryType, kEntryOwnType, kEntryText, kBatchReference,
@@ -47,7 +48,8 @@ CamtPaths make_statement_paths() {
       {"/Ntry/BkTxCd/Domn/Fmly/Cd", kEntryType}, {"/Ntry/BkTxCd/Domn/Fmly/SubFmlyCd", kEntryType},
       {"/Ntry/BkTxCd/Prtry/Cd", kEntryOwnType}, {"/Ntry/AddtlNtryInf", kEntryText},
       {"/Ntry/NtryDtls/Btch/PmtInfId", kBatchReference}, {"/Ntry/Sts/Prtry", kEntryStatus},
-      {"/Bal/Dt/Dt", kBalanceDate}, {"/Bal/Dt/DtTm", kBalanceDate},
+      {"/Bal/Dt/Dt", kBalanceDate}, {"/Bal/Dt/DtTm", kBalanceDate}, {"/ElctrncSeqNb", kCamtNumber},
+      {"/LglSeqNb", kCamtLegalNumber}, {"/FrToDt/FrDtTm", kCamtFrom}, {"/FrToDt/ToDtTm", kCamtTo},
   };
 }
 
@@ -82,6 +84,9 @@ std::optional<Amount> signed_camt_amount(std::string_view text, std::string_view
 std::string_view camt_date(std::string_view text) {
   return text.size() > 10 && std::string_view("+-Z").contains(text[10]) ? text.substr(0, 10) : text;
 }
+
+// The sub-families of bank transaction codes for returns and reversals.
+constexpr std::string_view kReturnCodes = "ARET AREV CQRV PRDD RCDD RPCR RRTN UPCQ UPCT UPDD XRTN";
 
 bool is_xml_true(std::string_view text) { return text == "true" || text == "1"; }
 
@@ -122,6 +127,7 @@ class CamtParser final : public StatementParser {
     if (tag.name == "Ntry" && (statement_at_ == 0 || path_from(statement_at_) != "/Ntry"))
       return damaged_statement(input_, xml_.line_of(tag), "<Ntry> is not directly within a statement");
     has_charges_ |= tag.name == "Chrgs";
+    is_detail_returned_ |= tag.name == "RtrInf";
     if (tag.name == "TxDtls" && statement_at_ != 0 && detail_at_ == 0) detail_at_ = path_.size();
     return {};
   }
@@ -135,9 +141,9 @@ class CamtParser final : public StatementParser {
     if (path_.size() == detail_at_) end_detail();
     else if (tag.name == "Ntry") TRY(end_entry());
     else if (tag.name == "Bal" && starts_.back() == statement_at_) end_balance();
-    else if (path_.size() == statement_at_) TRY(end_statement(tag.name == "Stmt"));
+    else if (path_.size() == statement_at_) TRY(end_statement(tag.name));
     else if (tag.name.ends_with("Pgntn")) end_pagination();
-    else if (tag.name.starts_with("BkToCstmr")) is_paginated_ = false;
+    else if (tag.name.starts_with("BkToCstmr")) reset_pagination();
     path_.resize(starts_.back());
     starts_.pop_back();
     return {};
@@ -148,6 +154,8 @@ class CamtParser final : public StatementParser {
     if (tag.name == "PgNb") page_ = parse_int<std::int32_t>(tag.text_before).value_or(1);
     if (tag.name == "LastPgInd") is_last_page_ = is_xml_true(tag.text_before);
     if (statement_at_ == 0) return;
+    if (tag.name == "SubFmlyCd" && tag.text_before.size() == 4 && kReturnCodes.contains(tag.text_before))
+      (detail_at_ != 0 ? is_detail_returned_ : is_entry_returned_) = true;
     if (tag.name == "NbOfTxs") batch_size_ += parse_int<std::uint32_t>(tag.text_before).value_or(0);
     const CamtPaths& paths = detail_at_ != 0 ? detail_paths_ : statement_paths_;
     const auto found = paths.find(path_from(std::max(detail_at_, statement_at_)));
@@ -157,14 +165,16 @@ class CamtParser final : public StatementParser {
     if (!value.empty()) value += ' ';
     value += tag.text_before;
     if (tag.name == "Amt") values_[found->second + 1] = currency_;
-    if (found->second == kCamtId) rows_.statement().id = value;
+    if (found->second == kCamtId) rows_.statement().name = value;
     if (found->second == kCamtAccount) rows_.statement().account = value;
     if (found->second == kCamtCurrency) rows_.statement().currency = value;
   }
 
-  void end_pagination() {
-    rows_.findings().open_pages += (is_last_page_ ? 0 : page_ + 1) - (page_ > 1 ? page_ : 0);
-    is_paginated_ |= page_ > 1 || !is_last_page_;
+  void end_pagination() { rows_.statement().open_pages += (is_last_page_ ? 0 : page_ + 1) - (page_ > 1 ? page_ : 0); }
+
+  void reset_pagination() {
+    page_ = 1;
+    is_last_page_ = true;
   }
 
   // On the pages of a long statement, interim balances (ITBD) replace the opening and the closing balance.
@@ -175,14 +185,17 @@ class CamtParser final : public StatementParser {
     if (is_opening || type == "CLBD" || type == "ITBD") {
       const auto amount = signed_camt_amount(values_[kBalanceAmount], values_[kBalanceSign]);
       if (statement.currency.empty()) statement.currency = values_[kBalanceCurrency];
-      if (values_[kBalanceCurrency] != statement.currency)
+      if (!amount)
+        rows_.add_remark(kWrongTotalStatus, fmt::format("a balance is \"{}\"", excerpt(values_[kBalanceAmount])));
+      else if (values_[kBalanceCurrency] != statement.currency)
         rows_.add_remark(kWrongTotalStatus,
                          fmt::format("a balance is in {}, but the statement is in {}",
                                      excerpt(values_[kBalanceCurrency]), excerpt(statement.currency)));
       else if (is_opening && (!statement.opening || (type == "OPBD" && !has_booked_opening_)))
         statement.opening = amount;
       else if (type == "CLBD" || (!is_opening && !has_booked_closing_)) statement.closing = amount;
-      rows_.findings().add_day(values_[kBalanceDate].substr(0, 10));
+      rows_.add_day(values_[kBalanceDate].substr(0, 10));
+      has_own_opening_ |= type == "OPBD" || type == "PRCD";
       has_booked_opening_ |= type == "OPBD";
       has_booked_closing_ |= type == "CLBD";
     }
@@ -196,9 +209,11 @@ class CamtParser final : public StatementParser {
     return std::nullopt;
   }
 
+  bool is_reversal() const { return is_xml_true(values_[kEntryReversal]) || is_entry_returned_; }
+
   // In a reversal or a return, the parties keep the roles that they had in the original payment.
   CamtValue find_counterparty() const {
-    const bool is_debtor = (either(kDetailSign, kEntrySign) == "CRDT") != is_xml_true(values_[kEntryReversal]);
+    const bool is_debtor = (either(kDetailSign, kEntrySign) == "CRDT") != (is_reversal() || is_detail_returned_);
     const CamtValue usual = is_debtor ? kDebtor : kCreditor;
     const CamtValue other = is_debtor ? kCreditor : kDebtor;
     return !values_[usual + 1].empty() && values_[usual + 1] == values_[kCamtAccount] ? other : usual;
@@ -220,6 +235,9 @@ class CamtParser final : public StatementParser {
     if (!values_[kEndToEndId].empty() && !values_[kCreditorReference].empty())
       text.append(text.empty() ? "" : " ").append(values_[kCreditorReference]);
     pack_text(item_, either(kRemittance, kDetailText));
+    pack_text(item_, values_[kCreditorReference]);
+    has_returned_detail_ |= is_detail_returned_;
+    item_ += static_cast<char>(std::exchange(is_detail_returned_, false));
     details_.add(item_);
     ++detail_count_;
     detail_at_ = 0;
@@ -232,8 +250,9 @@ class CamtParser final : public StatementParser {
       if (const std::string_view amount = unpack_text(item); detail_count_ > 1)
         entry.amount = Amount::parse(amount).value_or(Amount());
       for (std::string_view* field : {&entry.reference, &entry.bank_reference, &entry.counterparty,
-                                      &entry.counterparty_account, &entry.description})
+                                      &entry.counterparty_account, &entry.description, &entry.creditor_reference})
         if (const std::string_view value = unpack_text(item); !value.empty()) *field = value;
+      entry.is_reversal |= item[0] != 0;
       rows_.add_entry(entry);
       return Result<void>();
     });
@@ -246,7 +265,7 @@ class CamtParser final : public StatementParser {
         values_[kBatchReference],       either(kEntryBankReference, kEntryReference)};
     entry.description = values_[kEntryText];
     entry.type = either(kEntryType, kEntryOwnType);
-    entry.is_reversal = is_xml_true(values_[kEntryReversal]);
+    entry.is_reversal = is_reversal();
     (amount.is_negative() ? totals_.debits : totals_.credits) += amount.abs();
     const std::string& status = values_[kEntryStatus];
     if (status == "PDNG" || status == "FUTR") {
@@ -258,20 +277,23 @@ class CamtParser final : public StatementParser {
                        fmt::format(R"(an entry of {} has the unknown status "{}")", amount.to_text(), excerpt(status)));
       return {};
     }
-    // A payment's only detail may omit its amount, or state it before charges.
-    const bool is_one_payment = detail_count_ == 1 && batch_size_ <= 1 && (!has_all_amounts_ || has_charges_);
-    if (is_one_payment || (detail_count_ > 0 && has_all_amounts_ && detail_sum_ == amount)) return add_details(entry);
-    if (detail_count_ > 0) ++rows_.findings().unsplit_count;
+    // A payment's only detail may omit its amount, or state it before charges. If the charges are not stated, the
+    // detail may also be all that is left of a batch.
+    const bool adds_up = detail_count_ > 0 && has_all_amounts_ && detail_sum_ == amount;
+    const bool is_single = detail_count_ <= 1 && batch_size_ <= 1;
+    entry.is_batch = !adds_up && (!is_single || (detail_count_ == 1 && has_all_amounts_ && !has_charges_));
+    if (adds_up || (is_single && detail_count_ == 1)) return add_details(entry);
+    entry.is_reversal |= has_returned_detail_;
     rows_.add_entry(entry);
     return {};
   }
 
   Result<void> end_entry() {
-    ++totals_.entry_count;
+    ++totals_.count;
     if (const auto amount = signed_camt_amount(values_[kEntryAmount], values_[kEntrySign])) TRY(add_entry(*amount));
     else
       rows_.add_remark(kUnreadableStatus,
-                       fmt::format(R"(entry {} has the amount "{}" and the direction "{}")", totals_.entry_count,
+                       fmt::format(R"(entry {} has the amount "{}" and the direction "{}")", totals_.count,
                                    excerpt(values_[kEntryAmount]), excerpt(values_[kEntrySign])));
     clear_values(kEntryAmount, kDetailAmount);
     details_.clear();
@@ -280,30 +302,41 @@ class CamtParser final : public StatementParser {
     batch_size_ = 0;
     has_all_amounts_ = true;
     has_charges_ = false;
+    is_entry_returned_ = false;
+    has_returned_detail_ = false;
     return {};
   }
 
   // Banks differ in whether the summary counts pending entries and the details of batches.
   void check_summary(CamtValue value, std::string_view what, const Amount& of_entries, const Amount& of_rows) {
-    if (values_[value].empty() || is_paginated_) return;
+    if (values_[value].empty() || page_ > 1 || !is_last_page_) return;
     const auto stated = parse_statement_amount(values_[value]);
     rows_.check_total(what, stated, stated == of_rows ? of_rows : of_entries);
   }
 
-  Result<void> end_statement(bool requires_balances) {
-    const Statement& statement = rows_.statement();
-    const auto count = [](const Statement& of) {
-      return Amount::parse(std::to_string(of.entry_count)).value_or(Amount());
-    };
-    check_summary(kStatedCount, "the number of entries", count(totals_), count(statement));
-    check_summary(kStatedCredits, "the total of credits", totals_.credits, statement.credits);
-    check_summary(kStatedDebits, "the total of debits", totals_.debits, statement.debits);
+  Result<void> end_statement(std::string_view element) {
+    const EntryTotals& of_rows = rows_.totals();
+    const auto count = [](const EntryTotals& of) { return Amount::parse(std::to_string(of.count)).value_or(Amount()); };
+    check_summary(kStatedCount, "the number of entries", count(totals_), count(of_rows));
+    check_summary(kStatedCredits, "the total of credits", totals_.credits, of_rows.credits);
+    check_summary(kStatedDebits, "the total of debits", totals_.debits, of_rows.debits);
+    Statement& statement = rows_.statement();
+    statement.series = element;
+    statement.number = parse_int<std::int64_t>(either(kCamtNumber, kCamtLegalNumber));
+    if (statement.number < 0 || statement.number == INT64_MAX) statement.number.reset();
+    statement.page = page_;
+    rows_.add_day(values_[kCamtFrom].substr(0, 10));
+    // The end of a period is often written as the next midnight, so a closing balance has the better date.
+    if (!statement.closing) rows_.add_day(values_[kCamtTo].substr(0, 10));
+    // A report's only interim balance is the one after its entries.
+    if (!has_own_opening_ && !statement.closing && page_ == 1) std::swap(statement.opening, statement.closing);
+    has_own_opening_ = false;
     clear_values(kCamtId, kCamtValueCount);
     totals_ = {};
     statement_at_ = 0;
     has_booked_opening_ = false;
     has_booked_closing_ = false;
-    return rows_.end_statement(requires_balances);
+    return rows_.end_statement(element == "Stmt" && is_last_page_);
   }
 
   tabular::TextInput& input_;
@@ -319,14 +352,16 @@ class CamtParser final : public StatementParser {
   bool has_children_ = false;  // of the innermost open element
   std::string currency_;       // of the latest <Amt>
   std::int64_t page_ = 1;
-  bool is_last_page_ = true, is_paginated_ = false;
+  bool is_last_page_ = true;
+  bool has_own_opening_ = false;  // True if the opening balance is not an interim balance.
   bool has_booked_opening_ = false, has_booked_closing_ = false;
-  Statement totals_;  // of the entries with any status, without splitting batches
+  EntryTotals totals_;  // of the entries with any status, without splitting batches
   Spool details_{std::size_t{4} << 20};
   std::uint64_t detail_count_ = 0;
   Amount detail_sum_;
   std::uint64_t batch_size_ = 0;  // as the entry states it
   bool has_all_amounts_ = true, has_charges_ = false;
+  bool is_entry_returned_ = false, is_detail_returned_ = false, has_returned_detail_ = false;
   std::string item_;
 };
 

@@ -52,6 +52,7 @@ std::string_view find_keyed(std::string_view text, std::string_view key, std::sp
 
 struct SwiftDetails {
   std::string reference, name, account, description;
+  bool is_return = false;
 };
 
 // Parses 166?00GUTSCHRIFT?20EREF+…?31IBAN?32NAME. Some banks use another character for the question mark.
@@ -59,6 +60,8 @@ SwiftDetails parse_numbered_details(std::string_view text) {
   static constexpr std::string_view kKeys[] = {"EREF+", "KREF+", "MREF+", "CRED+", "DEBT+", "SVWZ+",
                                                "ABWA+", "ABWE+", "IBAN+", "BIC+",  "COAM+", "OAMT+"};
   SwiftDetails details;
+  // The German transaction codes for returned transfers and direct debits.
+  details.is_return = std::string_view("108 109 159 181 184").contains(text.substr(0, 3));
   const char mark = text[3];
   for (text.remove_prefix(4); !text.empty(); consume_bytes(text, 1)) {
     std::string_view value = consume_bytes(text, std::min(text.find(mark), text.size()));
@@ -84,7 +87,8 @@ SwiftDetails parse_keyed_details(std::string_view text) {
     while (consume_suffix(value, "/")) continue;
     return std::string(value);
   };
-  SwiftDetails details{value_of("/EREF/"), value_of("/NAME/"), value_of("/IBAN/"), std::string(text)};
+  SwiftDetails details{value_of("/EREF/"), value_of("/NAME/"), value_of("/IBAN/"), std::string(text),
+                       text.contains("/RTRN/")};
   if (const std::string party = value_of("/CNTP/"); !party.empty()) {
     details.account = party.substr(0, party.find('/'));
     const std::size_t name = party.find('/', details.account.size() + 1);
@@ -128,8 +132,10 @@ class Mt940Parser final : public StatementParser {
       text.remove_prefix(block + 3);
       has_started_another_ = true;
     }
+    // Within an entry's text, :25: is the rest of a time such as 12:25:37.
+    const bool is_wrapped_time = has_opening_ && tag_ == ":86:" && text.starts_with(":2");
     for (const std::string_view tag : kSwiftTags)
-      if (consume(text, tag)) return read_field(tag, text);
+      if (!is_wrapped_time && consume(text, tag)) return read_field(tag, text);
     if (!is_open_) read_envelope(trimmed(text));
     else if (!entry_.empty() && tag_ != ":61:") details_.append("\n").append(without_padding(line, 0));
     else if (!entry_.empty()) supplement_ = trimmed(line);
@@ -168,12 +174,21 @@ class Mt940Parser final : public StatementParser {
           fmt::format("the {} balance before {} is missing", needs_opening ? "opening" : "closing", tag));
     is_open_ = true;
     has_started_another_ = false;
-    if (tag == ":20:") statement.id = text;
+    if (tag == ":20:") statement.name = text;
     else if (tag.starts_with(":25")) account_ = text;
-    else if (tag.starts_with(":28")) statement.id.append(" ").append(excerpt(text));
+    else if (tag.starts_with(":28")) read_number(text);
     else if (tag == ":61:") entry_ = text.empty() ? "?" : text;
     else if (tag.starts_with(":6")) return read_balance(tag, text);
-    return input_.check_row_size(statement.id.size());
+    return input_.check_row_size(statement.name.size());
+  }
+
+  // The format is NUMBER[/PAGE].
+  void read_number(std::string_view text) {
+    Statement& statement = rows_.statement();
+    statement.name.append(" ").append(excerpt(text));
+    statement.series = "mt940";
+    statement.number = parse_int<std::uint32_t>(consume_digits(text));
+    if (consume(text, "/")) statement.page = parse_int<std::uint32_t>(consume_digits(text)).value_or(0);
   }
 
   // The format is C260131EUR1234,56. Old files omit the currency of the closing balance.
@@ -186,10 +201,10 @@ class Mt940Parser final : public StatementParser {
     const auto amount = consume_swift_amount(text);
     if ((sign != "C" && sign != "D") || !is_all_digits(date) || !amount || !(text.empty() || text.starts_with('-')))
       return damaged_statement(input_, line_, fmt::format("\"{}\" is not a balance", excerpt(field)));
-    rows_.findings().add_day(to_iso_date(date));
+    rows_.add_day(to_iso_date(date));
     has_opening_ = tag.starts_with(":60");
     (has_opening_ ? statement.opening : statement.closing) = sign == "C" ? *amount : -*amount;
-    if (tag.ends_with("M:")) rows_.findings().open_pages += has_opening_ ? -1 : 1;
+    if (tag.ends_with("M:")) statement.open_pages += has_opening_ ? -1 : 1;
     if (has_opening_) {
       statement.account = account_;
       statement.currency = currency;
@@ -213,7 +228,7 @@ class Mt940Parser final : public StatementParser {
     if (!amount) return false;
     entry.amount = is_credit != entry.is_reversal ? *amount : -*amount;  // RC reverses a credit, so it is a debit.
     const std::string value_date = to_iso_date(dates.substr(0, 6));
-    const std::string date = dates.size() == 10 ? booking_date(value_date, dates.substr(6)) : value_date;
+    const std::string date = dates.size() == 10 ? booking_date(value_date, dates.substr(6)) : "";
     entry.value_date = value_date;
     entry.date = date;
     entry.type = trimmed(consume_bytes(text, 4));
@@ -223,6 +238,7 @@ class Mt940Parser final : public StatementParser {
     if (consume(text, "//")) entry.bank_reference = trimmed(text);
     else entry.counterparty = trimmed(text);
     const SwiftDetails details = parse_swift_details(details_);
+    entry.is_reversal |= entry.type.ends_with("RTI") || details.is_return;
     if (!details.reference.empty() && details.reference != "NOTPROVIDED") entry.reference = details.reference;
     for (const std::string_view placeholder : {"NONREF", "EREF", "KREF+", "MARF", "PREF"})
       if (entry.reference == placeholder) entry.reference = {};

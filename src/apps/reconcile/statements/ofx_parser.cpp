@@ -26,7 +26,12 @@ class OfxParser final : public StatementParser {
   Result<bool> parse_more() override {
     const auto tags = TRY(xml_.read_tags());
     for (const tabular::XmlTag& tag : tags) {
+      text_.append(text_.empty() || tag.text_before.empty() ? "" : " ").append(tag.text_before);
+      TRY(input_.check_row_size(text_.size()));
+      // Banks leave HTML such as <BR/> in memos. No tag of a transaction is that short.
+      if (depth_ == kEntry && tag.name.size() <= 2) continue;
       if (!open_tag_.empty()) TRY(store_value(tag));
+      text_.clear();
       open_tag_ = tag.is_end ? "" : tag.name;
       TRY(read_aggregate(tag));
     }
@@ -41,6 +46,7 @@ class OfxParser final : public StatementParser {
   Result<void> read_aggregate(const tabular::XmlTag& tag) {
     if (tag.name == "ORIGCURRENCY") is_original_currency_ = !tag.is_end;
     if (tag.name == "INVTRAN" && !tag.is_end) rows_.add_remark(kUnreadableStatus, "a securities transaction");
+    if (tag.name == "LEDGERBAL") is_ledger_balance_ = !tag.is_end;
     int depth = tag.name == "OFX" ? kDocument : 0;
     if (is_ofx_statement(tag.name)) depth = kStatement;
     if (is_ofx_entry(tag.name)) depth = kEntry;
@@ -50,12 +56,20 @@ class OfxParser final : public StatementParser {
                                fmt::format("a tag before <{}{}> is missing", tag.is_end ? "/" : "", tag.name));
     depth_ = tag.is_end ? depth - 1 : depth;
     if (tag.is_end && depth == kEntry) end_entry(tag.name == "STMTTRNP");
-    if (tag.is_end && depth == kStatement) return rows_.end_statement(false);
+    if (tag.is_end && depth == kStatement) return end_statement();
     return {};
   }
 
+  // LEDGERBAL is often the balance at the time of the download, which says nothing about an earlier period.
+  Result<void> end_statement() {
+    Statement& statement = rows_.statement();
+    if (balance_day_ != statement.name || balance_day_.empty()) statement.closing.reset();
+    balance_day_.clear();
+    return rows_.end_statement(false);
+  }
+
   Result<void> store_value(const tabular::XmlTag& next) {
-    const std::string_view text = next.text_before;
+    const std::string_view text = text_;
     if (open_tag_ == "SEVERITY" && text == "ERROR")
       return fail(Code::bad_request, "{}, line {}: the bank reports an error; download the statement again",
                   input_.name(), xml_.line_of(next));
@@ -70,8 +84,11 @@ class OfxParser final : public StatementParser {
     } else if (depth_ == kStatement) {
       if (open_tag_ == "CURDEF") rows_.statement().currency = text;
       if (open_tag_ == "ACCTID") rows_.statement().account = text;
-      if (open_tag_ == "DTSTART" || open_tag_ == "DTEND") rows_.findings().add_day(ofx_date(text));
-      if (open_tag_ == "DTEND") rows_.statement().id = ofx_date(text);
+      if (open_tag_ == "DTSTART" || open_tag_ == "DTEND") rows_.add_day(ofx_date(text));
+      if (open_tag_ == "DTSTART") rows_.statement().lists_every_day = true;
+      if (open_tag_ == "DTEND") rows_.statement().name = ofx_date(text);
+      if (open_tag_ == "BALAMT" && is_ledger_balance_) rows_.statement().closing = parse_statement_amount(text);
+      if (open_tag_ == "DTASOF" && is_ledger_balance_) balance_day_ = ofx_date(text);
     }
     return {};
   }
@@ -100,7 +117,9 @@ class OfxParser final : public StatementParser {
   StatementRows& rows_;
   int depth_ = 0;
   std::string open_tag_;  // the latest tag, if it is a start tag
-  bool is_original_currency_ = false;
+  std::string text_;      // that follows open_tag_
+  std::string balance_day_;
+  bool is_original_currency_ = false, is_ledger_balance_ = false;
   std::map<std::string_view, std::string> values_;  // of the open transaction
 };
 

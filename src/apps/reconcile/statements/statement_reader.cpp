@@ -14,13 +14,13 @@ class StatementReader final : public tabular::Reader {
       : input_(std::move(input)), info_(std::move(info)) {}
 
   const tabular::FileInfo& info() const override { return info_; }
-  const StatementFindings& findings() { return rows_.findings(); }
+  std::vector<Statement>& statements() { return rows_.statements(); }
 
   Result<const tabular::Row*> next() override {
     if (!parser_) return start();
     std::string_view item = TRY(cursor_.next());
     while (item.empty()) {
-      if (is_at_end_ && rows_.has_statements()) return nullptr;
+      if (is_at_end_ && !rows_.statements().empty()) return nullptr;
       if (is_at_end_) return fail(Code::bad_request, "{} contains no statement", input_.name());
       rows_.rows().clear();
       is_at_end_ = !TRY(parser_->parse_more());
@@ -32,7 +32,7 @@ class StatementReader final : public tabular::Reader {
       cell.text = unpack_text(item);
       cell.type = cell.text.empty() ? tabular::CellType::empty : tabular::CellType::text;
     }
-    if (tabular::Cell& amount = row_.cells[kStatementAmountColumn]; !amount.text.empty())
+    if (tabular::Cell& amount = row_.cells[statement_column("amount")]; !amount.text.empty())
       amount.type = tabular::CellType::number;
     return &row_;
   }
@@ -77,9 +77,9 @@ Result<std::unique_ptr<tabular::Reader>> open_business_file(const std::string& p
   return tabular::open_reader(path, options, open_statement);
 }
 
-StatementFindings statement_findings(tabular::Reader& reader) {
+std::vector<Statement> take_statements(tabular::Reader& reader) {
   if (!tabular::is_statement(reader.info().format)) return {};
-  return static_cast<StatementReader&>(reader).findings();
+  return std::move(static_cast<StatementReader&>(reader).statements());
 }
 
 }  // namespace hanse::reconcile

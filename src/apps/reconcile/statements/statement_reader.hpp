@@ -14,6 +14,6 @@ Result<std::unique_ptr<tabular::Reader>> open_business_file(const std::string& p
                                                             const tabular::ReadOptions& options);
 
 // The reader must come from open_business_file() and be at its end. The result is empty unless it read a statement.
-StatementFindings statement_findings(tabular::Reader& reader);
+std::vector<Statement> take_statements(tabular::Reader& reader);
 
 }  // namespace hanse::reconcile

@@ -4,7 +4,6 @@
 
 #include "apps/reconcile/storage/packing.hpp"
 #include "apps/reconcile/values/date_text.hpp"
-#include "apps/reconcile/values/digest.hpp"
 #include "apps/reconcile/values/text.hpp"
 #include "base/text_encoding.hpp"
 
@@ -12,106 +11,53 @@ namespace hanse::reconcile {
 namespace {
 
 constexpr std::uint64_t kStatementCountMax = 100'000;
-constexpr std::size_t kDoubtCountMax = 10;
-
-// Statements follow each other if all but one of them open with a balance with which another closes.
-bool are_consecutive(const std::set<std::pair<Amount, Amount>>& balances) {
-  std::map<Amount, std::int64_t> excess;
-  for (const auto& [opening, closing] : balances) {
-    ++excess[opening];
-    --excess[closing];
-  }
-  std::int64_t starts = 0;
-  for (const auto& [balance, count] : excess) starts += std::max<std::int64_t>(count, 0);
-  return starts <= 1;
-}
 
 }  // namespace
 
-void StatementFindings::add_day(std::string_view day) {
-  if (!parse_unambiguous_time(day)) return;
-  if (first_day.empty() || day < first_day) first_day = day;
-  if (day > last_day) last_day = day;
-}
-
-void StatementFindings::add(const StatementFindings& other) {
-  add_day(other.first_day);
-  add_day(other.last_day);
-  for (const auto& [account, pairs] : other.balances) balances[account].insert(pairs.begin(), pairs.end());
-  open_pages += other.open_pages;
-  unchecked_count += other.unchecked_count;
-  unsplit_count += other.unsplit_count;
-  doubts.insert(doubts.end(), other.doubts.begin(), other.doubts.end());
-}
-
-Caveats StatementFindings::caveats(bool may_overlap) const {
-  Caveats found{.doubts = doubts};
-  for (const auto& [account, pairs] : balances) {
-    if (are_consecutive(pairs) || found.doubts.size() + found.notes.size() >= 2 * kDoubtCountMax) continue;
-    const std::string name = printable(excerpt(account));
-    if (may_overlap) found.notes.push_back(fmt::format("The statements of account {} overlap or have a gap.", name));
-    else
-      found.doubts.push_back(fmt::format(
-          "the balances of account {} do not continue from one statement to the next, so statements are missing or "
-          "overlap. Give each statement of the period once.",
-          name));
-  }
-  if (open_pages != 0) found.doubts.emplace_back("a page of a statement is missing. Give all its pages in one run.");
-  if (unchecked_count > 0)
-    found.notes.push_back(
-        fmt::format("Statements without an opening and a closing balance to check: {}.", unchecked_count));
-  if (unsplit_count > 0)
-    found.notes.push_back(fmt::format(
-        "Batch entries kept as one row, because their details do not add up to their amount: {}.", unsplit_count));
-  return found;
-}
-
 std::string StatementRows::describe_statement() const {
-  return printable(fmt::format("statement {} of account {}", excerpt(statement_.id), excerpt(statement_.account)));
+  return printable(fmt::format("statement {} of account {}", excerpt(statement_.name), excerpt(statement_.account)));
+}
+
+void StatementRows::add_day(std::string_view day) {
+  const auto time = parse_unambiguous_time(day);
+  if (time) statement_.days.add(time->local_ms / kDayMs);
+  statement_.has_stated_days |= time.has_value();
+}
+
+void StatementRows::add_row(const std::array<std::string_view, kStatementColumns.size()>& cells) {
+  item_.clear();
+  for (const std::string_view cell : cells) pack_text(item_, cell);
+  rows_.add(item_);
+  ++row_count_;
 }
 
 void StatementRows::add_entry(const StatementEntry& entry) {
   const std::string_view currency = entry.currency.empty() ? statement_.currency : entry.currency;
   const std::string amount = entry.amount.to_text();
-  ++statement_.entry_count;
+  ++totals_.count;
   if (entry.status == "booked") {
     if (statement_.opening && currency != statement_.currency) {
       add_remark(kUnreadableStatus, fmt::format("an entry of {} {} is in a statement in {}", amount, excerpt(currency),
                                                 excerpt(statement_.currency)));
       return;
     }
-    (entry.amount.is_negative() ? statement_.debits : statement_.credits) += entry.amount.abs();
+    (entry.amount.is_negative() ? totals_.debits : totals_.credits) += entry.amount.abs();
   }
-  const std::array<std::string_view, kStatementColumns.size()> cells{entry.date.empty() ? entry.value_date : entry.date,
-                                                                     entry.value_date,
-                                                                     amount,
-                                                                     currency,
-                                                                     entry.reference,
-                                                                     entry.bank_reference,
-                                                                     entry.counterparty,
-                                                                     entry.counterparty_account,
-                                                                     entry.description,
-                                                                     entry.type,
-                                                                     entry.status,
-                                                                     entry.is_reversal ? "true" : "false",
-                                                                     statement_.account,
-                                                                     statement_.id};
-  item_.clear();
-  for (const std::string_view cell : cells) pack_text(item_, cell);
-  rows_.add(item_);
+  add_row({entry.date.empty() ? entry.value_date : entry.date, entry.value_date, amount, currency, entry.reference,
+           entry.bank_reference, entry.counterparty, entry.counterparty_account, entry.description, entry.type,
+           entry.status, entry.is_reversal ? "true" : "false", statement_.account, statement_.name,
+           entry.creditor_reference, entry.date, entry.is_batch ? "true" : ""});
 }
 
 void StatementRows::add_remark(std::string_view status, std::string_view text) {
   std::array<std::string_view, kStatementColumns.size()> cells;
-  cells[kStatementDescriptionColumn] = text;
-  cells[kStatementStatusColumn] = status;
-  item_.clear();
-  for (const std::string_view cell : cells) pack_text(item_, cell);
-  rows_.add(item_);
+  cells[statement_column("description")] = text;
+  cells[statement_column("status")] = status;
+  add_row(cells);
 }
 
 void StatementRows::check_total(std::string_view what, const std::optional<Amount>& stated, const Amount& computed) {
-  const std::string subject = statement_.account.empty() && statement_.id.empty() ? "" : describe_statement() + ": ";
+  const std::string subject = statement_.account.empty() && statement_.name.empty() ? "" : describe_statement() + ": ";
   if (stated == computed)
     add_remark(kNoteStatus, fmt::format("{}{} is correct: {}", subject, what, computed.to_text()));
   else
@@ -119,27 +65,22 @@ void StatementRows::check_total(std::string_view what, const std::optional<Amoun
                                               stated ? stated->to_text() : "not a number", computed.to_text()));
 }
 
-Result<void> StatementRows::end_statement(bool requires_balances) {
-  if (++statement_count_ > kStatementCountMax)
+Result<void> StatementRows::end_statement(bool requires_closing) {
+  if (statements_.size() == kStatementCountMax)
     return fail(Code::too_large, "the file has more than {} statements; split it", kStatementCountMax);
-  const auto add_doubt = [&](std::string_view text) {
-    if (findings_.doubts.size() < kDoubtCountMax) findings_.doubts.push_back(describe_statement().append(text));
-  };
-  const auto& [account, id, currency, opening, closing, credits, debits, entry_count] = statement_;
-  if (opening && closing) {
-    Amount computed = *opening - debits;
-    check_total(fmt::format("the closing balance (opening {})", opening->to_text()), closing, computed += credits);
-    findings_.balances[fmt::format("{} ({})", excerpt(account), excerpt(currency))].emplace(*opening, *closing);
-  } else if (requires_balances) {
-    add_doubt(" lacks a readable opening or closing balance, so entries may be missing. Get a complete statement.");
-  } else {
-    ++findings_.unchecked_count;
+  if (const auto& opening = statement_.opening; opening && statement_.closing) {
+    Amount computed = *opening - totals_.debits;
+    check_total(fmt::format("the closing balance (opening {})", opening->to_text()), statement_.closing,
+                computed += totals_.credits);
+  } else if (requires_closing && !statement_.closing) {
+    add_remark(kWrongTotalStatus, describe_statement() + " has no closing balance; get a complete statement");
   }
-  const std::string facts = fmt::format("{}\n{}\n{} {} {} {}", account, id, opening.value_or(Amount()).to_text(),
-                                        credits.to_text(), debits.to_text(), entry_count);
-  if (entry_count > 0 && !digests_.insert(stable_hash(facts)).second)
-    add_doubt(" occurs twice in one file, and both copies are counted. Remove one.");
-  statement_ = {};
+  statement_.is_opening_stated = statement_.opening.has_value();
+  statement_.is_closing_stated = statement_.closing.has_value();
+  statement_.name = describe_statement();
+  statement_.last_row = row_count_;
+  statements_.push_back(std::exchange(statement_, {}));
+  totals_ = {};
   return {};
 }
 

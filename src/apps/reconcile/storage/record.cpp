@@ -64,6 +64,7 @@ std::string Record::as_carried(std::string_view file_name) const {
 void RecordDraft::reset(std::uint64_t new_position) {
   position = new_position;
   index = 0;
+  flags = 0;
   damaged_fields = 0;
   time.reset();
   amount.reset();
@@ -85,7 +86,7 @@ Record RecordDraft::finish() {
   packed += '\1';
   pack(packed, position);
   pack(packed, index);
-  packed += static_cast<char>((time ? kHasTime : 0) | (note.empty() ? 0 : kUnreadable));
+  packed += static_cast<char>(flags | (time ? kHasTime : 0) | (note.empty() ? 0 : kUnreadable));
   pack(packed, damaged_fields);
   pack(packed, span.first_ms);
   pack(packed, static_cast<std::uint32_t>(span.last_ms - span.first_ms));

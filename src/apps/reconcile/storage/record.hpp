@@ -19,6 +19,10 @@ enum RecordFlag : std::uint8_t {
   // These decide the class if no later rule matches the row.
   kDuplicate = 4,
   kAmbiguous = 8,
+  // These tell how a file row moves the account's balance.
+  kUnbooked = 16,
+  kSignDropped = 32,
+  kAfterPeriod = 64,
 };
 
 class Record {
@@ -102,6 +106,7 @@ struct RecordDraft {
   std::int64_t undated_ms;
   std::uint64_t position = 0;
   std::uint32_t index = 0;
+  std::uint8_t flags = 0;  // finish() adds kHasTime and kUnreadable.
   std::uint16_t damaged_fields = 0;
   std::optional<TimeSpan> time;
   std::optional<Amount> amount;

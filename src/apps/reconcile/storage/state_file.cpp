@@ -106,18 +106,17 @@ Result<void> StateFile::write(const StoredRun& run, List list, const Spool& item
   return chunk.empty() ? Result<void>() : write_chunk();
 }
 
-Result<void> StateFile::commit(const StoredRun& run, const Spool& open_rows, const Spool& fingerprints) {
+Result<void> StateFile::commit(const StoredRun& run, Lists lists) {
   TRY(
       database_.run(fmt::format("DELETE FROM runs WHERE number >= {0};"
-                                "DELETE FROM chunks WHERE run >= {0} OR (run < {1} AND list = {2});"
+                                "DELETE FROM chunks WHERE run >= {0} OR (run < {1} AND list != {2});"
                                 "UPDATE runs SET has_open_rows = 0 WHERE number < {1} AND has_open_rows",
-                                run.number, run.number - kRepeatableRuns, std::to_underlying(List::open_rows))));
+                                run.number, run.number - kRepeatableRuns, std::to_underlying(List::fingerprints))));
   const std::string sql =
       fmt::format("INSERT INTO runs VALUES ({}, {}, {}, {}, {}, {}, ?, ?, 1)", run.number, run.from_ms, run.to_ms,
                   run.last_block, run.file_times.first_ms, run.file_times.last_ms);
   TRY(insert(sql, {run.genesis, run.layout}));
-  TRY(write(run, List::open_rows, open_rows));
-  TRY(write(run, List::fingerprints, fingerprints));
+  for (const auto& [list, items] : lists) TRY(write(run, list, items));
   return database_.run("COMMIT");
 }
 

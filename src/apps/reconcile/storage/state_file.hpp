@@ -1,8 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// The SQLite file that links runs. Each run stores its period, the rows that were open after it, and fingerprints of
-// the file rows that it processed. One transaction lasts from open() to commit(), so it excludes other runs, and a run
-// that fails changes nothing.
+// The SQLite file that links runs. Each run stores its period, the rows that were open after it, fingerprints of the
+// file rows that it processed, each account's latest statement, and its standing. A run of an older version has neither
+// of the last two. One transaction lasts from open() to commit(), so it excludes other runs, and a run that fails
+// changes nothing.
 #pragma once
 
 #include "apps/reconcile/storage/spool.hpp"
@@ -28,7 +29,8 @@ struct StoredRun {
 // All functions may fail with io or corrupt.
 class StateFile {
  public:
-  enum class List : std::uint8_t { open_rows, fingerprints };
+  enum class List : std::uint8_t { open_rows, fingerprints, statements, standing };
+  using Lists = std::initializer_list<std::pair<List, const Spool&>>;
 
   // Errors: in_use, newer_data.
   static Result<StateFile> open(const std::string& path, bool may_create);
@@ -36,7 +38,7 @@ class StateFile {
   Result<std::vector<StoredRun>> runs();
   Result<void> read(const StoredRun& run, List list, const ItemVisitor& visit);
   // Replaces the run with this number and deletes all later runs.
-  Result<void> commit(const StoredRun& run, const Spool& open_rows, const Spool& fingerprints);
+  Result<void> commit(const StoredRun& run, Lists lists);
 
  private:
   Result<void> insert(const std::string& sql, std::initializer_list<std::string_view> blobs);

@@ -1,0 +1,130 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+#include "apps/reconcile/sides/filter_survey.hpp"
+
+#include "apps/reconcile/sides/stray_numbers.hpp"
+#include "apps/reconcile/statements/statement_rows.hpp"
+
+namespace hanse::reconcile {
+namespace {
+
+bool is_ascii_text(std::string_view text) {
+  return std::ranges::all_of(text, [](unsigned char c) { return c < 0x80; });
+}
+
+// A batch's payments, and the payment that a reversal undoes, have the same value in these columns.
+bool is_shared_column(std::size_t column) {
+  return column == statement_column("account") || column == statement_column("currency") ||
+         column == statement_column("status") || column == statement_column("amount");
+}
+
+bool is_detail_column(std::size_t column) {
+  return (column >= statement_column("reference") && column <= statement_column("description")) ||
+         column == statement_column("creditor_reference");
+}
+
+}  // namespace
+
+FilterSurvey::FilterSurvey(const Rules& rules, const tabular::FileInfo& info, std::span<const std::size_t> columns,
+                           std::size_t header_size)
+    : rules_(rules), info_(info), columns_(columns), usual_sizes_{header_size} {
+  for (const Condition& condition : rules.file_conditions) {
+    const bool is_required = condition.effect == Condition::Effect::require;
+    if (is_required) unseen_values_.insert(condition.values.begin(), condition.values.end());
+    for (const std::string& column : condition.columns) {
+      selects_status_ |= is_required && column_key(column) == "status";
+      selects_reversals_ |= column_key(column) == "reversal";
+    }
+  }
+}
+
+// A reversal or a batch stands for payments whose cells are not all known.
+FilterResult FilterSurvey::apply_to_entry(const tabular::Row& row, FilterResult own, SavedRow::Marks& marks) const {
+  marks.has_booking_date = !row.at(statement_column("booking_date")).text.empty();
+  marks.is_unbooked = row.at(statement_column("status")).text != "booked";
+  if (marks.is_unbooked && !selects_status_) return {.exclusion = "as not booked", .evidence = Evidence::named};
+  marks.is_excluded_alone = !own.exclusion.empty();
+  marks.is_reversal =
+      row.at(statement_column("reversal")).text == "true" && (marks.is_excluded_alone || !selects_reversals_);
+  if (!marks.is_reversal && (own.exclusion.empty() || row.at(statement_column("batch")).text.empty())) return own;
+
+  std::string_view amount = row.at(statement_column("amount")).text;
+  const std::string opposite = consume(amount, "-") ? std::string(amount) : fmt::format("-{}", amount);
+  FilterResult known = apply_filters(rules_.file_conditions, rules_, [&](std::size_t i) -> tabular::Cell {
+    const std::size_t column = columns_[i];
+    if (marks.is_reversal && column == statement_column("amount")) return {tabular::CellType::number, opposite};
+    const bool is_known = marks.is_reversal ? is_shared_column(column) : !is_detail_column(column);
+    return is_known ? row.at(column) : tabular::Cell{tabular::CellType::error, "#UNKNOWN"};
+  });
+  if (known.evidence != Evidence::none) return known;
+  own.evidence = Evidence::none;
+  return marks.is_reversal ? FilterResult() : own;
+}
+
+void FilterSurvey::apply(const tabular::Row& row, SavedRow& saved) {
+  FilterResult result =
+      apply_filters(rules_.file_conditions, rules_, [&](std::size_t i) { return row.at(columns_[i]); });
+  saved.marks = {.is_negative = result.is_negative};
+  if (tabular::is_statement(info_.format) && saved.kind == SavedRow::Kind::data)
+    result = apply_to_entry(row, result, saved.marks);
+  saved.exclusion = result.exclusion;
+  if (columns_.empty() || (saved.kind != SavedRow::Kind::data && saved.kind != SavedRow::Kind::amount_only)) return;
+  check_evidence(row, result);
+  for (std::size_t i = 0; i < columns_.size() && !unseen_values_.empty(); ++i) {
+    const std::string value = fold_text(row.at(columns_[i]).text);
+    if (unseen_values_.erase(value) > 0 && !is_ascii_text(value)) has_seen_non_ascii_value_ = true;
+  }
+}
+
+void FilterSurvey::check_evidence(const tabular::Row& row, const FilterResult& result) {
+  const std::size_t size = row.cells.size();
+  if (result.exclusion.empty()) {
+    usual_sizes_.insert(size);
+    has_credit_marks_ |= result.sign_evidence == Evidence::read;
+    if (result.sign_evidence == Evidence::none && unsigned_row_ == 0) unsigned_row_ = row.number;
+    return;
+  }
+  has_excluded_rows_ = true;
+  if (result.evidence == Evidence::none && unread_.row == 0 && has_number(row))
+    unread_ = {row.number, std::string(result.column)};
+  // In CSV, a missing or an extra separator shifts the cells after it.
+  if (result.evidence == Evidence::read && info_.format == tabular::Format::csv && !usual_sizes_.contains(size) &&
+      !odd_rows_.contains(size) && has_number(row))
+    odd_rows_[size] = {row.number, std::string(result.column)};
+}
+
+void FilterSurvey::report(std::uint64_t footer_start, Caveats& caveats) const {
+  const auto add_doubt = [&](const Finding& finding, std::string_view cause, std::string_view rule) {
+    if (finding.row == 0 || finding.row >= footer_start) return;
+    caveats.doubts.push_back(
+        fmt::format("the filter on {} excludes row {}, but {}. Correct the file, or add {} to [file.except].",
+                    printable(finding.column), finding.row, cause, rule));
+  };
+  add_doubt(unread_,
+            tabular::is_statement(info_.format) ? "the value is empty, or the row is a batch"
+                                                : "the cell is empty or an error",
+            fmt::format(R"(a condition that names the row, such as {} = "",)", printable(unread_.column)));
+  const auto odd = std::ranges::find_if(odd_rows_, [&](const auto& one) { return !usual_sizes_.contains(one.first); });
+  if (odd != odd_rows_.end())
+    add_doubt(odd->second, "the row has an unusual number of cells, so they may be shifted", "the row's value");
+  if (unsigned_row_ > 0 && unsigned_row_ < footer_start && has_credit_marks_)
+    caveats.doubts.push_back(fmt::format(
+        "the sign of row {} is unknown, because its cell for file_negative_if is empty or an error. Correct the cell.",
+        unsigned_row_));
+  report_unseen_values(caveats);
+}
+
+// A mistyped or garbled value of [file.only] would silently exclude rows.
+void FilterSurvey::report_unseen_values(Caveats& caveats) const {
+  if (unseen_values_.empty() || !has_excluded_rows_) return;
+  const std::string values = printable(excerpt(fmt::format("\"{}\"", fmt::join(unseen_values_, "\", \"")), 200));
+  const bool is_guessed =
+      !rules_.file.read.encoding && !tabular::is_workbook(info_.format) && info_.encoding >= tabular::Encoding::gb18030;
+  if (is_guessed && !has_seen_non_ascii_value_ && !std::ranges::all_of(unseen_values_, is_ascii_text))
+    caveats.doubts.push_back(
+        fmt::format("no row has {} from [file.only], and the encoding {} is a guess. Set [file] encoding.", values,
+                    name_of(info_.encoding)));
+  else caveats.notes.push_back(fmt::format("Rows were excluded, and no row has {} from [file.only].", values));
+}
+
+}  // namespace hanse::reconcile
