@@ -76,9 +76,10 @@ typedef struct {
   const tables_tag* tags;
   size_t count;
   const char* text;
+  size_t error_offset; /* in the input, after TABLES_INVALID */
 } tables_tags;
 
-/* Lists the complete tags at the start of the input, which must be UTF-8. */
+/* Lists the complete tags at the start of the input, which must be UTF-8. A < that cannot start markup is text. */
 typedef struct HanseXml HanseXml;
 HanseXml* tables_xml_create(void);
 int tables_xml_scan(HanseXml* xml, tables_text input, tables_tags* tags);

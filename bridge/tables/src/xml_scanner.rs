@@ -22,17 +22,38 @@ struct Tags {
     tags: *const Tag,
     count: usize,
     text: *const u8,
+    error_offset: usize,
 }
 
 #[derive(Default)]
 struct Scanner {
     tags: Vec<Tag>,
     text: String,
+    /// The offset of the latest markup or text in the input.
+    offset: usize,
+}
+
+/// Returns true if the input starts with a `<` that cannot start markup, as in "Fee < 5".
+fn starts_with_bare_bracket(input: &str) -> bool {
+    let Some(rest) = input.strip_prefix('<') else { return false };
+    let name = rest.strip_prefix(['/', '?', '!']).unwrap_or(rest);
+    !(name.starts_with(|c: char| c.is_alphabetic() || c == '_' || c == ':')
+        || rest.starts_with("!--")
+        || rest.starts_with("!["))
+}
+
+fn make_reader(input: &str) -> Reader<&[u8]> {
+    let mut reader = Reader::from_str(input);
+    let config = reader.config_mut();
+    config.allow_dangling_amp = true;
+    config.allow_unmatched_ends = true;
+    config.check_end_names = false;
+    reader
 }
 
 impl Scanner {
     /// `content` is what the angle brackets enclose, without slashes.
-    fn add_tag(&mut self, content: &str, is_end: bool, end: u64) -> Result<()> {
+    fn add_tag(&mut self, content: &str, is_end: bool, end: usize) -> Result<()> {
         let bytes = content.as_bytes();
         if bytes.contains(&b'<') {
             return fail(Status::Invalid, "a value has a < that is not written as &lt;");
@@ -45,7 +66,7 @@ impl Scanner {
             attributes: Text::new(attributes),
             text_start,
             text_size: self.text.len() - text_start,
-            end: end as usize,
+            end,
             is_end,
         });
         Ok(())
@@ -54,19 +75,26 @@ impl Scanner {
     fn scan(&mut self, input: &str) -> Result<()> {
         self.tags.clear();
         self.text.clear();
-        let mut reader = Reader::from_str(input);
-        let config = reader.config_mut();
-        config.allow_dangling_amp = true;
-        config.allow_unmatched_ends = true;
-        config.check_end_names = false;
-        // The events of a string borrow from it. An error means that the input ends within markup.
+        let (mut start, mut reader) = (0, make_reader(input));
         loop {
-            match reader.read_event() {
-                Ok(Event::Start(tag)) => self.add_tag(&tag, false, reader.buffer_position())?,
-                Ok(Event::End(tag)) => self.add_tag(&tag, true, reader.buffer_position())?,
+            self.offset = start + reader.buffer_position() as usize;
+            let rest = input.get(self.offset..).unwrap_or_default();
+            // A new reader would drop U+FEFF as a byte-order mark, and not count it.
+            if starts_with_bare_bracket(rest) || rest.starts_with('\u{FEFF}') {
+                start = self.offset + rest.chars().next().map_or(0, char::len_utf8);
+                self.text.push_str(&input[self.offset..start]);
+                reader = make_reader(&input[start..]);
+                continue;
+            }
+            let event = reader.read_event();
+            let end = start + reader.buffer_position() as usize;
+            // The events of a string borrow from it. An error means that the input ends within markup.
+            match event {
+                Ok(Event::Start(tag)) => self.add_tag(&tag, false, end)?,
+                Ok(Event::End(tag)) => self.add_tag(&tag, true, end)?,
                 Ok(Event::Empty(tag)) => {
-                    self.add_tag(&tag, false, reader.buffer_position())?;
-                    self.add_tag(&tag, true, reader.buffer_position())?;
+                    self.add_tag(&tag, false, end)?;
+                    self.add_tag(&tag, true, end)?;
                 }
                 Ok(Event::Text(text)) => self.text.push_str(&text),
                 Ok(Event::CData(text)) => self.text.push_str(&text),
@@ -90,9 +118,14 @@ extern "C" fn tables_xml_create() -> Box<Scanner> {
 #[no_mangle]
 unsafe extern "C" fn tables_xml_scan(scanner: &mut Scanner, input: Text, tags: &mut Tags) -> c_int {
     guard(|| {
-        scanner.scan(input.str()?)?;
-        *tags = Tags { tags: scanner.tags.as_ptr(), count: scanner.tags.len(), text: scanner.text.as_ptr() };
-        Ok(())
+        let result = scanner.scan(input.str()?);
+        *tags = Tags {
+            tags: scanner.tags.as_ptr(),
+            count: scanner.tags.len(),
+            text: scanner.text.as_ptr(),
+            error_offset: scanner.offset,
+        };
+        result
     })
 }
 

@@ -21,8 +21,10 @@ Result<std::span<const XmlTag>> XmlInput::read_tags() {
   while (tags_.empty()) {
     if (!input_.reaches_end()) TRY(input_.extend());
     tables_tags found{};
-    TRY(check_read(tables_xml_scan(scanner_.get(), to_bridge(input_.window()), &found), input_.name(),
-                   Code::bad_encoding));
+    if (tables_xml_scan(scanner_.get(), to_bridge(input_.window()), &found) != TABLES_OK) {
+      return fail(Code::bad_encoding, "{}, line {}: {}", input_.name(),
+                  line_at(input_.window().data() + found.error_offset), from_bridge(tables_error()));
+    }
     for (const tables_tag& tag : std::span(found.tags, found.count)) {
       tags_.push_back({from_bridge(tag.name), from_bridge(tag.attributes),
                        strip_xml_space({found.text + tag.text_start, tag.text_size}), tag.is_end});
@@ -41,8 +43,8 @@ Result<std::span<const XmlTag>> XmlInput::read_tags() {
   return tags_;
 }
 
-std::uint64_t XmlInput::line_of(const XmlTag& tag) const {
-  return input_.line() + static_cast<std::uint64_t>(std::count(input_.window().begin(), tag.name.begin(), '\n'));
+std::uint64_t XmlInput::line_at(const char* position) const {
+  return input_.line() + static_cast<std::uint64_t>(std::count(input_.window().data(), position, '\n'));
 }
 
 }  // namespace hanse::tabular

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
 // Streams the tags of XML, or of SGML as OFX uses it, in bounded memory. The caller checks how they nest. Only the
-// predefined entities and character references are expanded.
+// predefined entities and character references are expanded. A < that cannot start markup, as in "Fee < 5", is text.
 #pragma once
 
 #include <span>
@@ -26,9 +26,11 @@ class XmlInput {
   // Errors: io, too_large, and bad_encoding, also if anything except comments follows the last tag.
   Result<std::span<const XmlTag>> read_tags();
   // Returns the line of one of the latest tags.
-  std::uint64_t line_of(const XmlTag& tag) const;
+  std::uint64_t line_of(const XmlTag& tag) const { return line_at(tag.name.data()); }
 
  private:
+  std::uint64_t line_at(const char* position) const;
+
   TextInput& input_;
   std::unique_ptr<HanseXml, void (*)(HanseXml*)> scanner_;
   std::vector<XmlTag> tags_;
