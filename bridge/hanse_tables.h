@@ -34,6 +34,7 @@ void tables_decoder_free(HanseDecoder* decoder);
 
 typedef struct {
   size_t start, size; /* in the row's text */
+  size_t unit_size;   /* the unit follows the value in the row's text */
   uint8_t type;       /* a tabular::CellType */
   bool is_merged;
 } tables_cell;

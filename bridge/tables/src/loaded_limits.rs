@@ -13,7 +13,7 @@ const XLS_SIZE_MAX: u64 = 64 * MIB;
 const ODS_SIZE_MAX: u64 = 512 * MIB;
 const LOADED_SIZE_MAX: u64 = 384 * MIB;
 
-fn check_loaded_size(size: u64) -> Result<()> {
+pub fn check_loaded_size(size: u64) -> Result<()> {
     if size > LOADED_SIZE_MAX {
         return too_large(&format!("its cells need more than {} MiB of memory", LOADED_SIZE_MAX / MIB));
     }
@@ -21,12 +21,12 @@ fn check_loaded_size(size: u64) -> Result<()> {
 }
 
 /// Reads a little-endian number. Missing bytes are zero.
-fn number_at(bytes: &[u8], start: usize, size: usize) -> usize {
+pub fn number_at(bytes: &[u8], start: usize, size: usize) -> usize {
     bytes.iter().skip(start).take(size).rev().fold(0, |number, &byte| number << 8 | usize::from(byte))
 }
 
 /// Returns the type and the data of each BIFF record.
-fn records(mut stream: &[u8]) -> impl Iterator<Item = (usize, &[u8])> {
+pub fn records(mut stream: &[u8]) -> impl Iterator<Item = (usize, &[u8])> {
     std::iter::from_fn(move || {
         let (record, rest) = stream.split_at_checked(4 + number_at(stream, 2, 2))?;
         stream = rest;
@@ -87,7 +87,8 @@ fn add_xls_sheet(sheet: &[u8], lengths: &[u16], size: &mut u64) -> Result<()> {
     check_loaded_size(*size)
 }
 
-pub fn check_xls(container: &Container) -> Result<()> {
+/// Returns the stream of BIFF records.
+pub fn check_xls(container: &Container) -> Result<Vec<u8>> {
     if container.size > XLS_SIZE_MAX {
         return too_large(&format!("an .xls file is limited to {} MiB", XLS_SIZE_MAX / MIB));
     }
@@ -114,7 +115,8 @@ pub fn check_xls(container: &Container) -> Result<()> {
     let lengths = string_lengths(strings.into_iter());
     size += 48 * lengths.len() as u64 + 1024 * sheets.len() as u64;
     check_loaded_size(size)?;
-    sheets.into_iter().try_for_each(|at| add_xls_sheet(stream.get(at..).unwrap_or_default(), &lengths, &mut size))
+    sheets.into_iter().try_for_each(|at| add_xls_sheet(stream.get(at..).unwrap_or_default(), &lengths, &mut size))?;
+    Ok(stream)
 }
 
 /// What is known of an .ods workbook while its content is read. Only cells with a value extend a sheet.
@@ -177,30 +179,47 @@ impl OdsExtent {
     }
 }
 
-pub fn check_ods(archive: &mut Archive) -> Result<()> {
+/// Calls `visit` with each event. An empty element is a start and an end.
+pub fn visit_xml(xml: impl Read, mut visit: impl FnMut(&Event) -> Result<()>) -> Result<()> {
+    let mut reader = quick_xml::Reader::from_reader(BufReader::new(xml));
+    reader.config_mut().expand_empty_elements = true;
+    let mut buffer = Vec::new();
+    loop {
+        match reader.read_event_into(&mut buffer)? {
+            Event::Eof => return Ok(()),
+            event => visit(&event)?,
+        }
+        buffer.clear();
+    }
+}
+
+pub fn check_ods_encryption(archive: &mut Archive) -> Result<()> {
     let mut manifest = Vec::new();
     archive.by_name("META-INF/manifest.xml")?.take(MIB).read_to_end(&mut manifest)?;
     if memchr::memmem::find(&manifest, b"encryption-data").is_some() {
         return fail(Status::Unsupported, "it is an encrypted workbook; save it without a password");
     }
+    Ok(())
+}
+
+/// Passes each event of content.xml to `visit` once it is known to be within the limits.
+pub fn check_ods(archive: &mut Archive, mut visit: impl FnMut(&Event) -> Result<()>) -> Result<()> {
     let content = archive.by_name("content.xml")?;
     if content.size() > ODS_SIZE_MAX {
         return too_large(&format!("content.xml unpacks to more than {} MiB", ODS_SIZE_MAX / MIB));
     }
-    let mut reader = quick_xml::Reader::from_reader(BufReader::new(content));
-    let (mut extent, mut buffer) = (OdsExtent::default(), Vec::new());
-    loop {
-        match reader.read_event_into(&mut buffer)? {
-            Event::Start(tag) | Event::Empty(tag) => extent.add_tag(&tag)?,
+    let mut extent = OdsExtent::default();
+    visit_xml(content, |event| {
+        match event {
+            Event::Start(tag) => extent.add_tag(tag)?,
             Event::End(tag) if tag.name().0 == "table:table" => {
                 extent = OdsExtent { size: extent.size, ..OdsExtent::default() };
             }
             Event::Text(text) if extent.has_value => extent.add_value(text.len() as u64),
             Event::GeneralRef(_) if extent.has_value => extent.add_value(4),
-            Event::Eof => return Ok(()),
             _ => {}
         }
         check_loaded_size(extent.size)?;
-        buffer.clear();
-    }
+        visit(event)
+    })
 }

@@ -3,11 +3,15 @@
 //! Streams the rows of one sheet of an .xlsx, .xls or .ods workbook.
 use crate::abi::{fail, free, guard, Result, Status, Text};
 use crate::container::{Container, MIB, UNPACKED_SIZE_MAX};
-use crate::loaded_limits::{check_ods, check_xls, XLS_CELL_COUNT_MAX};
-use crate::workbook_limits::{check_workbook, too_large};
+use crate::loaded_limits::{check_loaded_size, check_xls, XLS_CELL_COUNT_MAX};
+use crate::number_format::NumberFormat;
+use crate::ods_details::read_ods_details;
+use crate::sheet_details::{BookDetails, SheetDetails};
+use crate::workbook_limits::{check_workbook, too_large, Survey};
 use crate::workbook_row::{Cell, Row};
+use crate::xls_details::read_xls_details;
 use crate::zip_reader::document_kind;
-use calamine::{Data, DataRef, Ods, Range, Reader, SheetType, SheetVisible};
+use calamine::{CellErrorType, Data, DataRef, Dimensions, Ods, Range, Reader, SheetType, SheetVisible, Style};
 use calamine::{Xls, XlsError, XlsOptions, Xlsx, XlsxCellReader};
 use std::cell::UnsafeCell;
 use std::collections::BTreeMap;
@@ -19,8 +23,6 @@ use std::rc::Rc;
 const SHEET_MEMORY_MAX: u64 = 192 * MIB;
 
 type Input = BufReader<Container>;
-/// Maps the top left cell of each range that spans several rows to its last row.
-type MergedRanges = BTreeMap<(u32, u32), u32>;
 
 #[repr(C)]
 struct RowView {
@@ -39,9 +41,9 @@ struct Sheets {
 }
 
 enum Book {
-    Xlsx { book: Box<Xlsx<Input>>, has_tall_merges: bool },
-    Xls(Xls<Input>),
-    Ods(Ods<Input>),
+    Xlsx { book: Box<Xlsx<Input>>, survey: Survey },
+    Xls(Xls<Input>, BookDetails),
+    Ods(Ods<Input>, BookDetails),
 }
 
 impl Book {
@@ -49,24 +51,24 @@ impl Book {
         let mut magic = [0; 2];
         container.clone().read_exact(&mut magic)?;
         if &magic != b"PK" {
-            check_xls(&container)?;
+            let details = read_xls_details(&check_xls(&container)?);
             let mut options = XlsOptions::default();
             options.max_cells = XLS_CELL_COUNT_MAX;
             return match Xls::new_with_options(container.reader(), options) {
                 Err(XlsError::CellLimitExceeded { max, .. }) => too_large(&format!("it has more than {max} cells")),
-                book => Ok(Book::Xls(book?)),
+                book => Ok(Book::Xls(book?, details)),
             };
         }
         let mut archive = container.open_archive()?;
         match document_kind(&archive) {
             Some("xlsx") => {
-                let has_tall_merges = check_workbook(&container, &mut archive)?.may_span_rows;
-                Ok(Book::Xlsx { book: Box::new(Xlsx::new(container.reader())?), has_tall_merges })
+                let survey = check_workbook(&container, &mut archive)?;
+                Ok(Book::Xlsx { book: Box::new(Xlsx::new(container.reader())?), survey })
             }
             Some("ods") => {
                 check_workbook(&container, &mut archive)?;
-                check_ods(&mut archive)?;
-                Ok(Book::Ods(Ods::new(container.reader())?))
+                let details = read_ods_details(&mut archive)?;
+                Ok(Book::Ods(Ods::new(container.reader())?, details))
             }
             Some(kind) => fail(Status::Unsupported, format!("it is {kind}; save it as .xlsx or CSV")),
             None => fail(Status::Unsupported, "it is a ZIP archive; unpack it first"),
@@ -76,8 +78,8 @@ impl Book {
     fn sheets(&self) -> &[calamine::Sheet] {
         match self {
             Book::Xlsx { book, .. } => book.sheets_metadata(),
-            Book::Xls(book) => book.sheets_metadata(),
-            Book::Ods(book) => book.sheets_metadata(),
+            Book::Xls(book, _) => book.sheets_metadata(),
+            Book::Ods(book, _) => book.sheets_metadata(),
         }
     }
 
@@ -85,47 +87,99 @@ impl Book {
         self.sheets().iter().map(|sheet| sheet.name.clone()).collect()
     }
 
-    fn cells(&mut self, name: &str) -> Result<Cells<'_>> {
+    /// Returns the cells of a sheet and the workbook's number formats.
+    fn cells(&mut self, name: &str, details: &SheetDetails) -> Result<(Cells<'_>, Rc<[NumberFormat]>)> {
         if self.sheets().iter().any(|sheet| sheet.name == name && sheet.typ != SheetType::WorkSheet) {
-            return Ok(Cells::Loaded(Range::empty(), 0));
+            return Ok((Cells::Loaded(Range::empty(), Dimensions::default(), 0), Rc::default()));
         }
         Ok(match self {
-            Book::Xlsx { book, .. } => Cells::Streamed(Box::new(book.worksheet_cells_reader(name)?)),
-            Book::Xls(book) => Cells::Loaded(book.worksheet_range(name)?, 0),
-            Book::Ods(book) => Cells::Loaded(book.worksheet_range(name)?, 0),
+            Book::Xlsx { book, .. } => {
+                let reader = Box::new(book.worksheet_cells_reader(name)?);
+                let formats = formats_of_styles(reader.styles());
+                (Cells::Streamed(reader), formats)
+            }
+            Book::Xls(book, all) => (Cells::load(book.worksheet_range(name)?, details)?, all.formats.clone()),
+            Book::Ods(book, all) => (Cells::load(book.worksheet_range(name)?, details)?, all.formats.clone()),
         })
     }
 
-    fn merged_ranges(&mut self, index: usize) -> Result<MergedRanges> {
+    /// Moves the details of a sheet out of the workbook, so call it once per sheet.
+    fn take_details(&mut self, index: usize) -> Result<SheetDetails> {
         let sheet = self.sheets()[index].clone();
-        let ranges = match self {
-            _ if sheet.typ != SheetType::WorkSheet => Vec::new(),
-            Book::Xlsx { book, has_tall_merges: true } => book.merge_cells_by_sheet_name(&sheet.name)?,
-            Book::Xls(book) => book.merge_cells_by_sheet_name(&sheet.name)?,
-            _ => Vec::new(),
-        };
-        Ok(ranges.iter().filter(|range| range.end.0 > range.start.0).map(|range| (range.start, range.end.0)).collect())
+        let take = |all: &mut BookDetails| all.sheets.get_mut(index).map(std::mem::take).unwrap_or_default();
+        let mut details = SheetDetails::default();
+        match self {
+            _ if sheet.typ != SheetType::WorkSheet => {}
+            Book::Xlsx { book, survey } => {
+                if survey.may_span_rows {
+                    details.add_merged_ranges(&book.merge_cells_by_sheet_name(&sheet.name)?);
+                }
+                if survey.formulas.may_be_uncomputed() {
+                    details.uncomputed = survey.formulas.find_uncomputed(book.worksheet_cells_reader(&sheet.name)?)?;
+                }
+            }
+            Book::Xls(book, all) => {
+                details = take(all);
+                details.add_merged_ranges(&book.merge_cells_by_sheet_name(&sheet.name)?);
+            }
+            Book::Ods(_, all) => details = take(all),
+        }
+        Ok(details)
     }
+}
+
+fn formats_of_styles(styles: &[Style]) -> Rc<[NumberFormat]> {
+    let mut parsed = BTreeMap::new();
+    let format_of =
+        |style: &Style| match style.number_format.as_ref().map(|format| (format.format_id, &format.format_code)) {
+            // If the file omits these formats, their currency is the reader's, and calamine supplies an unquoted dollar.
+            Some((Some(42 | 44), code)) if code.starts_with("_($* ") => NumberFormat::default(),
+            Some((id, code)) => parsed.entry(id).or_insert_with(|| NumberFormat::parse(code)).clone(),
+            None => NumberFormat::default(),
+        };
+    styles.iter().map(format_of).collect()
+}
+
+struct SheetCell<'a> {
+    cell: calamine::Cell<DataRef<'a>>,
+    /// An index into the workbook's formats.
+    format: Option<usize>,
 }
 
 enum Cells<'a> {
     Streamed(Box<XlsxCellReader<'a, Input>>),
-    /// The sheet and the index of its next cell.
-    Loaded(Range<Data>, usize),
+    /// The values of the sheet, the area to read, and the index of the next cell in that area.
+    Loaded(Range<Data>, Dimensions, u32),
 }
 
 impl<'a> Cells<'a> {
-    fn next_cell(&mut self) -> Result<Option<calamine::Cell<DataRef<'a>>>> {
-        let (range, index) = match self {
-            Cells::Streamed(reader) => return Ok(reader.next_cell()?),
-            Cells::Loaded(range, index) => (range, index),
+    /// calamine's range ends with the last value, but uncomputed formulas can lie outside it.
+    fn load(range: Range<Data>, details: &SheetDetails) -> Result<Self> {
+        let mut corners = range.start().into_iter().chain(range.end()).chain(details.uncomputed.corners());
+        let first = corners.next().unwrap_or_default();
+        let area = corners.fold(Dimensions::new(first, first), |Dimensions { start, end }, (row, column)| {
+            Dimensions::new((start.0.min(row), start.1.min(column)), (end.0.max(row), end.1.max(column)))
+        });
+        check_loaded_size(area.len().saturating_mul(size_of::<Data>() as u64))?;
+        Ok(Cells::Loaded(range, area, 0))
+    }
+
+    fn next_cell(&mut self, details: &SheetDetails) -> Result<Option<SheetCell<'a>>> {
+        let (range, area, index) = match self {
+            Cells::Streamed(reader) => {
+                let Some((cell, style)) = reader.next_cell_with_style_id()? else { return Ok(None) };
+                return Ok(Some(SheetCell { cell, format: Some(style) }));
+            }
+            Cells::Loaded(range, area, index) => (range, area, index),
         };
-        let Some((top, left)) = range.start() else { return Ok(None) };
-        let (row, column) = (*index / range.width(), *index % range.width());
+        let width = area.end.1 - area.start.1 + 1;
+        let position = (area.start.0 + *index / width, area.start.1 + *index % width);
+        if position.0 > area.end.0 {
+            return Ok(None);
+        }
         *index += 1;
-        let value = match range.get((row, column)).cloned() {
-            None => return Ok(None),
-            Some(Data::Empty) => DataRef::Empty,
+        let value = match range.get_value(position).cloned() {
+            None | Some(Data::Empty) => DataRef::Empty,
             Some(Data::Int(value)) => DataRef::Int(value),
             Some(Data::Float(value)) => DataRef::Float(value),
             Some(Data::String(value)) => DataRef::String(value),
@@ -135,53 +189,67 @@ impl<'a> Cells<'a> {
             Some(Data::DurationIso(value)) => DataRef::DurationIso(value),
             Some(Data::Error(value)) => DataRef::Error(value),
         };
-        Ok(Some(calamine::Cell::new((top + row as u32, left + column as u32), value)))
+        Ok(Some(SheetCell { cell: calamine::Cell::new(position, value), format: details.formats.get(position) }))
     }
 }
 
 /// One pass over a sheet.
 struct Pass<'a> {
     cells: Cells<'a>,
-    next: Option<calamine::Cell<DataRef<'a>>>,
-    /// By column: the last row and the value of a merged range that has started.
-    merged: BTreeMap<u32, (u32, DataRef<'a>)>,
+    formats: Rc<[NumberFormat]>,
+    next: Option<SheetCell<'a>>,
+    /// By column: the last row and the top cell of a merged range that has started.
+    merged: BTreeMap<u32, (u32, SheetCell<'a>)>,
     output_size: u64,
 }
 
 impl<'a> Pass<'a> {
-    fn new(book: &'a mut Book, sheet: &str) -> Result<Self> {
-        let mut pass = Pass { cells: book.cells(sheet)?, next: None, merged: BTreeMap::new(), output_size: 0 };
-        pass.advance()?;
+    fn new(book: &'a mut Book, sheet: &str, details: &SheetDetails) -> Result<Self> {
+        let (cells, formats) = book.cells(sheet, details)?;
+        let mut pass = Pass { cells, formats, next: None, merged: BTreeMap::new(), output_size: 0 };
+        pass.advance(details)?;
         Ok(pass)
     }
 
-    /// Moves to the next cell that has a value.
-    fn advance(&mut self) -> Result<()> {
+    /// Moves to the next cell that has a value or an uncomputed formula.
+    fn advance(&mut self, details: &SheetDetails) -> Result<()> {
         loop {
-            self.next = self.cells.next_cell()?;
-            match self.next.as_ref().map(calamine::Cell::get_value) {
-                Some(DataRef::Empty | DataRef::SharedString("")) => {}
-                Some(DataRef::String(text)) if text.is_empty() => {}
+            self.next = self.cells.next_cell(details)?;
+            let Some(SheetCell { cell, .. }) = &mut self.next else { return Ok(()) };
+            if details.uncomputed.get(cell.get_position()).is_some() {
+                let error = DataRef::Error(CellErrorType::Other("#UNCOMPUTED".into()));
+                *cell = calamine::Cell::new(cell.get_position(), error);
+            }
+            match cell.get_value() {
+                DataRef::Empty | DataRef::SharedString("") => {}
+                DataRef::String(text) if text.is_empty() => {}
                 _ => return Ok(()),
             }
         }
     }
 
-    fn read_row(&mut self, index: u32, ranges: &MergedRanges, row: &mut Row) -> Result<()> {
+    fn next_row_index(&self) -> Option<u32> {
+        self.next.as_ref().map(|next| next.cell.get_position().0)
+    }
+
+    fn store(&self, SheetCell { cell, format }: &SheetCell, is_merged: bool, row: &mut Row) -> Result<()> {
+        row.set(cell.get_position().1, cell.get_value(), format.and_then(|index| self.formats.get(index)), is_merged)
+    }
+
+    fn read_row(&mut self, index: u32, details: &SheetDetails, row: &mut Row) -> Result<()> {
         row.number = u64::from(index) + 1;
         self.merged.retain(|_, (last_row, _)| *last_row >= index);
-        for (column, (_, value)) in &self.merged {
-            row.set(*column, value, true)?;
+        for (_, top) in self.merged.values() {
+            self.store(top, true, row)?;
         }
-        while let Some(cell) = self.next.take_if(|cell| cell.get_position().0 == index) {
-            let column = cell.get_position().1;
-            row.set(column, cell.get_value(), false)?;
-            if let Some(last_row) = ranges.get(&(index, column)) {
-                self.merged.insert(column, (*last_row, cell.get_value().clone()));
+        while let Some(next) = self.next.take_if(|next| next.cell.get_position().0 == index) {
+            self.store(&next, false, row)?;
+            if let Some(last_row) = details.merged.get(&next.cell.get_position()) {
+                self.merged.insert(next.cell.get_position().1, (*last_row, next));
             }
-            self.advance()?;
+            self.advance(details)?;
         }
-        if self.next.as_ref().is_some_and(|cell| cell.get_position().0 < index) {
+        if self.next_row_index().is_some_and(|next| next < index) {
             return fail(Status::Invalid, format!("the rows after row {} are out of order", row.number));
         }
         // Shared strings and gaps let a small sheet describe far more data than it contains.
@@ -202,11 +270,11 @@ struct Workbook {
     name_views: Vec<Text>,
     selected: usize,
     format: u8,
-    ranges: MergedRanges,
+    details: SheetDetails,
     row: Row,
 }
 
-fn select_sheet(book: &mut Book, wanted: &str) -> Result<usize> {
+fn select_sheet(book: &mut Book, wanted: &str) -> Result<(usize, SheetDetails)> {
     let names = book.sheet_names();
     let list = names.join(", ");
     if !wanted.is_empty() {
@@ -214,7 +282,7 @@ fn select_sheet(book: &mut Book, wanted: &str) -> Result<usize> {
         let by_trimmed_name = names.iter().position(|name| name.trim() == wanted);
         let by_position = wanted.parse::<usize>().ok().and_then(|position| position.checked_sub(1));
         return match by_name.or(by_trimmed_name).or(by_position) {
-            Some(index) if index < names.len() => Ok(index),
+            Some(index) if index < names.len() => Ok((index, book.take_details(index)?)),
             _ => fail(Status::NotFound, format!("it has no sheet \"{wanted}\"; set `sheet` to one of: {list}")),
         };
     }
@@ -223,12 +291,13 @@ fn select_sheet(book: &mut Book, wanted: &str) -> Result<usize> {
     let visible: Vec<usize> = (0..names.len()).filter(|&index| is_visible(&book.sheets()[index])).collect();
     // The search is bounded, because any number of sheets can refer to one large, empty part.
     for &index in visible.iter().take(16) {
-        if Pass::new(book, &names[index])?.next.is_some() {
-            return Ok(index);
+        let details = book.take_details(index)?;
+        if Pass::new(book, &names[index], &details)?.next.is_some() {
+            return Ok((index, details));
         }
     }
     match visible.first() {
-        Some(&index) => Ok(index),
+        Some(&index) => Ok((index, SheetDetails::default())),
         None => fail(Status::NotFound, format!("it has no visible worksheet; set `sheet` to one of: {list}")),
     }
 }
@@ -237,19 +306,18 @@ impl Workbook {
     fn open(container: Container, sheet: &str, size_max: usize) -> Result<Self> {
         let mut book = Book::open(container.clone())?;
         container.allow_growth(SHEET_MEMORY_MAX);
-        let selected = select_sheet(&mut book, sheet)?;
+        let (selected, details) = select_sheet(&mut book, sheet)?;
         let names = book.sheet_names();
         let (format, is_1904) = match &book {
             Book::Xlsx { book, .. } => (0, book.has_1904_epoch()),
-            Book::Xls(book) => (1, book.has_1904_epoch()),
-            Book::Ods(_) => (2, false),
+            Book::Xls(book, _) => (1, book.has_1904_epoch()),
+            Book::Ods(..) => (2, false),
         };
-        let ranges = book.merged_ranges(selected)?;
         container.allow_growth(SHEET_MEMORY_MAX);
         Ok(Workbook {
             pass: None,
             row: Row { size_max, is_1904, ..Row::default() },
-            ranges,
+            details,
             book: Rc::new(UnsafeCell::new(book)),
             name_views: names.iter().map(|name| Text::new(name.as_bytes())).collect(),
             names,
@@ -261,7 +329,7 @@ impl Workbook {
     fn rewind(&mut self) -> Result<()> {
         self.pass = None;
         // SAFETY: only `pass` borrows the book. The old pass is gone, and the new one is dropped before the book.
-        self.pass = Some(Pass::new(unsafe { &mut *self.book.get() }, &self.names[self.selected])?);
+        self.pass = Some(Pass::new(unsafe { &mut *self.book.get() }, &self.names[self.selected], &self.details)?);
         Ok(())
     }
 }
@@ -291,14 +359,14 @@ unsafe extern "C" fn tables_workbook_open(
 #[no_mangle]
 extern "C" fn tables_workbook_next(workbook: &mut Workbook, view: &mut RowView) -> c_int {
     guard(|| {
-        let Workbook { pass: Some(pass), ranges, row, .. } = workbook else {
+        let Workbook { pass: Some(pass), details, row, .. } = workbook else {
             return fail(Status::Invalid, "the sheet is not open");
         };
         row.text.clear();
         row.cells.clear();
         while row.cells.is_empty() {
-            let Some(cell) = &pass.next else { break };
-            pass.read_row(cell.get_position().0, ranges, row)?;
+            let Some(index) = pass.next_row_index() else { break };
+            pass.read_row(index, details, row)?;
         }
         *view = RowView {
             number: row.number,

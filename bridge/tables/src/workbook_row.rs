@@ -2,6 +2,7 @@
 // Copyright the Hanse authors
 //! Converts the cells of one row to the text forms of `tabular::CellType`.
 use crate::abi::{fail, Result, Status};
+use crate::number_format::NumberFormat;
 use calamine::{DataRef, ExcelDateTime, ExcelDateTimeType};
 use std::fmt::Write;
 
@@ -27,6 +28,7 @@ enum Kind {
 pub struct Cell {
     start: usize,
     size: usize,
+    unit_size: usize,
     kind: Kind,
     is_merged: bool,
 }
@@ -92,13 +94,20 @@ fn write_value(out: &mut String, value: &DataRef, is_1904: bool) -> Result<Kind>
 
 impl Row {
     /// Stores the value, unless it is empty.
-    pub fn set(&mut self, column: u32, value: &DataRef, is_merged: bool) -> Result<()> {
+    pub fn set(&mut self, column: u32, value: &DataRef, format: Option<&NumberFormat>, is_merged: bool) -> Result<()> {
         let column = column as usize;
         let start = self.text.len();
         let kind = write_value(&mut self.text, value, self.is_1904)?;
-        if self.text.len() == start {
+        let size = self.text.len() - start;
+        if size == 0 {
             return Ok(());
         }
+        let unit = match (format, value) {
+            (Some(format), DataRef::Float(number)) => format.unit_of(*number),
+            (Some(format), DataRef::Int(number)) => format.unit_of(*number as f64),
+            _ => "",
+        };
+        self.text.push_str(unit);
         if self.text.len() > self.size_max {
             return fail(Status::TooLarge, format!("row {} is longer than {} bytes", self.number, self.size_max));
         }
@@ -108,7 +117,7 @@ impl Row {
         if column >= self.cells.len() {
             self.cells.resize(column + 1, Cell::default());
         }
-        self.cells[column] = Cell { start, size: self.text.len() - start, kind, is_merged };
+        self.cells[column] = Cell { start, size, unit_size: unit.len(), kind, is_merged };
         Ok(())
     }
 }

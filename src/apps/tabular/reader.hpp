@@ -39,7 +39,9 @@ enum class CellType : std::uint8_t {
   number,     // JSON: as written, possibly with an exponent. xlsx: the shortest plain decimal for the stored double.
   date_time,  // xlsx, without a time zone: 2026-01-31, 2026-01-31T23:59:59[.999], or 23:59:59[.999] without a date
   boolean,    // true or false
-  error,      // xlsx: #N/A, #DIV/0! and so on. JSON Lines: a line that is not an object, as the only cell of its row.
+  // Workbooks: #N/A, #DIV/0! and so on, or #UNCOMPUTED for a formula without a stored result.
+  // JSON Lines: a line that is not an object, as the only cell of its row.
+  error,
 };
 
 struct Cell {
@@ -47,7 +49,8 @@ struct Cell {
   std::string_view text;  // valid UTF-8
   // True if the value is repeated from the top cell of a vertically merged range. Do not add such an amount again.
   bool is_merged = false;
-  // The literal text that a workbook's number format shows with this number, such as "$", "USD" or "€ Dr".
+  // The literal text that a workbook's number format shows with this number, such as "$", "USD" or "€ Dr". The last
+  // piece is "-" if a positive value shows a minus or parentheses, and "+" if a negative value shows a plus.
   std::string_view unit;
 };
 

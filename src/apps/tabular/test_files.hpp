@@ -16,7 +16,8 @@ class FileTest : public testing::Test {
  protected:
   void save(std::string_view content) const { std::ofstream(path_, std::ios::binary) << content; }
 
-  // Returns rows like 1[text][#1.5][@2026-01-31][?true][!#N/A][^merged], or the error's text. Checks a second pass.
+  // Returns rows like 1[text][#1.5|unit][@2026-01-31][?true][!#N/A][^merged], or the error's text. Checks a second
+  // pass.
   std::string read_rows(ReadOptions options = {}) {
     options.display_name = "f";
     const auto reader = open_reader(path_, options);
@@ -48,7 +49,8 @@ class FileTest : public testing::Test {
       if (*row == nullptr) return out;
       out += std::to_string((*row)->number);
       for (const Cell& cell : (*row)->cells) {
-        out += fmt::format("[{}{}{}]", cell.is_merged ? "^" : "", kMarks[std::to_underlying(cell.type)], cell.text);
+        out += fmt::format("[{}{}{}{}{}]", cell.is_merged ? "^" : "", kMarks[std::to_underlying(cell.type)], cell.text,
+                           cell.unit.empty() ? "" : "|", cell.unit);
       }
     }
   }

@@ -25,7 +25,9 @@ class WorkbookReader final : public Reader {
     row_.number = view.number;
     row_.cells.clear();
     for (const tables_cell& cell : std::span(view.cells, view.cell_count)) {
-      row_.cells.push_back({static_cast<CellType>(cell.type), {view.text + cell.start, cell.size}, cell.is_merged});
+      const char* text = view.text + cell.start;
+      row_.cells.push_back(
+          {static_cast<CellType>(cell.type), {text, cell.size}, cell.is_merged, {text + cell.size, cell.unit_size}});
     }
     return &row_;
   }
