@@ -6,7 +6,7 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { acceptChannel } from './fabric/channel.mjs';
-import { accept, accounts, assert, post, rpc, transfer, until } from './harness/chain.mjs';
+import { accept, accounts, assert, post, rpc, suspend, transfer, until } from './harness/chain.mjs';
 
 /** @typedef {import('./harness/chain.mjs').Chain} Chain */
 const timeoutMs = 60_000;
@@ -55,7 +55,7 @@ await accept('handover of a Raft leader in Pro mode', { nodes: 3, consensus: 'ra
 await accept('handover while the peer hangs', { nodes: 2 }, async chain => {
   await startConnected(chain);
   const [stopping, hanging] = chain.pids();
-  process.kill(hanging, 'SIGSTOP');
+  await suspend(hanging);
   try {
     process.kill(stopping, 'SIGTERM');
     await logs(chain, 0, 'not all sealers acknowledged the shutdown');

@@ -4,7 +4,7 @@
 // Commands that change a group's members protect its quorum, and consider every group.
 import { join } from 'node:path';
 import { loseDisk } from '../released/stored_chain.mjs';
-import { accept, assert, ethers, rpc, until } from './harness/chain.mjs';
+import { accept, assert, ethers, rpc, suspend, until } from './harness/chain.mjs';
 import { attempt } from './harness/commands.mjs';
 
 function expectRejection(...args) {
@@ -36,7 +36,7 @@ await accept('quorum checks', { funded: false }, async chain => {
   loseDisk(chain, 3);
   const { pid } = chain.startNode(3), agree = () => chain.agree(60_000, (_, i) => i < 3);
   await until('node0 knows that one sealer cannot vote', 60_000, async () => ids.includes((await status()).nonVotingNodeList[0]));
-  process.kill(pid, 'SIGSTOP');
+  await suspend(pid);
   try {
     expectRejection('committee', 'send', chain.dir, suspension);
     expectRejection('node', 'demote', chain.dir, 'node0');

@@ -6,7 +6,7 @@ import { spawn } from 'node:child_process';
 import { cpSync, readFileSync, readdirSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { callWith, kLocalAdmin, newKey, writeWeb3Certificate } from './harness/access.mjs';
-import { accept, accounts, assert, freePorts, hanse, rpc, transfer, until } from './harness/chain.mjs';
+import { accept, accounts, assert, freePorts, hanse, rpc, suspend, transfer, until } from './harness/chain.mjs';
 import { attempt, expectOutput } from './harness/commands.mjs';
 import { page, pidOf } from './harness/site/faults.mjs';
 import { Pair } from './harness/site/pair.mjs';
@@ -268,7 +268,7 @@ async function damagedCertificate(site) {
 async function unresponsive(site) {
   await site.lead('node0');
   const pids = [site.node, site.standby].map(folder => pidOf({ folder }));
-  for (const pid of pids) process.kill(pid, 'SIGSTOP');
+  for (const pid of pids) await suspend(pid);
   try {
     expectOutput(1, /does not report whether it is the primary/, 'backup', site.node, join(site.chain.dir, '../hung'));
   } finally { for (const pid of pids) process.kill(pid, 'SIGCONT'); }
@@ -286,7 +286,7 @@ async function rolledBack(site) {
   for (let count = 0; count < 3; count++) await site.commit();
   await site.lead('node0');
   const primary = site.processes().find(one => one.role === 'node');
-  for (const folder of [node, standby]) process.kill(pidOf({ folder }), 'SIGSTOP');
+  for (const folder of [node, standby]) await suspend(pidOf({ folder }));
   await Promise.all([node, standby].map(folder => new Process(folder).stop('SIGKILL')));
   rmSync(groups, { recursive: true });
   renameSync(snapshot, groups);

@@ -6,7 +6,7 @@
 import assert from 'node:assert/strict';
 import { cpSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { option, until } from '../harness/chain.mjs';
+import { option, suspend, until } from '../harness/chain.mjs';
 import { onlyFile, waitUntilReady } from './administration.mjs';
 import { acceptChannel, editSettings, load, without } from './channel.mjs';
 
@@ -76,7 +76,7 @@ export const run = () => acceptChannel('fabric, leaders', { nodes: kPeers.length
 
   // A frozen leader keeps its connections open, so its followers have to notice by themselves.
   const pid = chain.pids()[first];
-  process.kill(pid, 'SIGSTOP');
+  await suspend(pid);
   let second;
   try {
     second = await waitForLeader(chain, kPeers.filter(i => i !== first));

@@ -6,7 +6,7 @@ import { spawnSync } from 'node:child_process';
 import { chmodSync, cpSync, existsSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { createServer } from 'node:net';
 import { join } from 'node:path';
-import { until } from '../harness/chain.mjs';
+import { suspend, until } from '../harness/chain.mjs';
 import { said } from '../harness/commands.mjs';
 import { acceptChannel, editSettings, load, without } from './channel.mjs';
 import { skip } from '../harness/runner.mjs';
@@ -107,7 +107,7 @@ async function halfHang(operator) {
   const pids = [2, 3].map(i => Number(readFileSync(operator.node(i, 'node.pid'), 'utf8')));
   await operator.isReady(0);
   try {
-    for (const pid of pids) process.kill(pid, 'SIGSTOP');
+    for (const pid of pids) await suspend(pid);
     await operator.reports(0, /^no_quorum: channel mychannel/m);
     assert.match(await operator.readiness(0), /^503 /);
   } finally {

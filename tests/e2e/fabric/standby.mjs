@@ -5,7 +5,7 @@
 import assert from 'node:assert/strict';
 import { cpSync, existsSync, readFileSync, readdirSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { option, until } from '../harness/chain.mjs';
+import { option, suspend, until } from '../harness/chain.mjs';
 import { attempt, expectOutput } from '../harness/commands.mjs';
 import { Pair } from '../harness/site/pair.mjs';
 import { Process } from '../operations/node.mjs';
@@ -70,7 +70,7 @@ async function failOverUnderLoad(site, network) {
 // The frozen process keeps the Fabric ports. The group must not wait for them.
 async function freezePrimary(site) {
   const [{ pid }, standby] = await membersOf(site);
-  process.kill(pid, 'SIGSTOP');
+  await suspend(pid);
   try {
     await until('the new primary reports the busy ports', kWithinMs, async () => (await standby.page('problems')).text.includes('listener: '));
     await site.commit();

@@ -2,7 +2,7 @@
 // Copyright the Hanse authors
 // A chain of real processes for the acceptance runs and the demo: made and driven with the hanse command, talked to over JSON-RPC.
 import { execFile, execFileSync, spawn, spawnSync } from 'node:child_process';
-import { closeSync, mkdirSync, mkdtempSync, openSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { closeSync, mkdirSync, mkdtempSync, openSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -46,6 +46,13 @@ export async function within(what, ms, condition) {
 
 // As within(), for a timeout that is not part of what the test checks.
 export const until = (what, ms, condition) => within(what, timeoutOf(ms), condition);
+
+/** Sends SIGSTOP, and waits until it has taken effect: on a busy machine, threads keep running for a while. @param {number} pid */
+export async function suspend(pid) {
+  process.kill(pid, 'SIGSTOP');
+  const isStopped = thread => /^State:\s+[TZ]/m.test(readFileSync(`/proc/${pid}/task/${thread}/status`, 'utf8'));
+  await until(`process ${pid} is stopped`, 10_000, () => readdirSync(`/proc/${pid}/task`).every(isStopped));
+}
 
 // Both resolve to { status, text }.
 export const post = (url, body, ms = timeoutOf(5000)) => send(url, body, ms);

@@ -6,7 +6,7 @@ import { execFile, spawn } from 'node:child_process';
 import { existsSync, renameSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
-import { assert, hanse, sleep } from '../harness/chain.mjs';
+import { assert, hanse, sleep, suspend } from '../harness/chain.mjs';
 import { checkNothingIsLost, checkProgress, checkRecovered, eventually } from './invariants.mjs';
 
 const pairsOf = network => network.nodes.filter(node => node.standby);
@@ -16,7 +16,7 @@ const dataOf = member => ['groups', 'fabric'].map(name => join(member.dir, name)
 async function takeSnapshot(network, pid, directories) {
   const copies = directories.map(directory => ({ directory, copy: network.newPath('snapshot') }));
   network.log(`cp -a ${directories.join(' ')}`);
-  process.kill(pid, 'SIGSTOP');
+  await suspend(pid);
   try {
     for (const { directory, copy } of copies) await promisify(execFile)('cp', ['-a', '--sparse=always', directory, copy]);
   } finally { process.kill(pid, 'SIGCONT'); }
@@ -39,7 +39,7 @@ async function writeMore(network, node) {
 // Kills both members before either can react. Returns them, the primary first.
 async function crashPair(network, node) {
   const members = await node.leads() ? [node, node.standby] : [node.standby, node];
-  for (const { pid } of members) process.kill(pid, 'SIGSTOP');
+  for (const { pid } of members) await suspend(pid);
   await network.crash(...members);
   return members;
 }

@@ -2,7 +2,7 @@
 // Copyright the Hanse authors
 // Procedures of docs/operate/scale-out.md and docs/operate/high-availability.md, and failures of processes.
 import { basename } from 'node:path';
-import { assert, sleep } from '../harness/chain.mjs';
+import { assert, sleep, suspend } from '../harness/chain.mjs';
 import { checkProgress, eventually } from './invariants.mjs';
 
 const sites = network => network.nodes.filter(node => node.isSite);
@@ -27,7 +27,7 @@ export const siteProcedures = {
   freezeProcess: {
     targets: network => network.nodes.flatMap(node => node.processes),
     async run(network, { pid }) {
-      process.kill(pid, 'SIGSTOP');
+      await suspend(pid);
       await sleep(500 + network.random.below(3000));
       process.kill(pid, 'SIGCONT');
     },
