@@ -45,6 +45,11 @@ struct Section {
 #[derive(Clone, Default)]
 pub struct NumberFormat(Rc<Vec<Section>>);
 
+/// In Swiss and German usage, a dash after the decimal separator replaces the cents, and is no sign.
+fn without_dash_for_cents(text: &str) -> String {
+    [".-", ".\\-", ".\u{2013}", ".\\\u{2013}", ",-"].iter().fold(text.into(), |text, dash| text.replace(dash, ""))
+}
+
 /// Splits an Excel format code into the condition and the shown text of each section for numbers.
 fn split_sections(code: &str) -> Vec<(Option<Condition>, String)> {
     let code: String = code.chars().take(FORMAT_LENGTH_MAX).collect();
@@ -83,7 +88,7 @@ fn split_sections(code: &str) -> Vec<(Option<Condition>, String)> {
 impl NumberFormat {
     /// Parses a format code of .xlsx or .xls.
     pub fn parse(code: &str) -> Self {
-        let sections = split_sections(code);
+        let sections = split_sections(&without_dash_for_cents(code));
         let defaults: &[&str] = match sections.len() {
             2 => &[">=0"],
             3 => &[">0", "<0"],
@@ -99,6 +104,7 @@ impl NumberFormat {
     /// `shown` is the section's literal text, with `DIGITS` in place of the number.
     pub fn add_section(&mut self, condition: Option<Condition>, shown: &str) {
         const MINUS: [char; 3] = ['-', '\u{2212}', '\u{2013}'];
+        let shown = without_dash_for_cents(shown);
         // The parentheses in `0" (USD)"` do not enclose the number, so they are no sign.
         let mut has_minus = shown.split(DIGITS).any(|run| run.matches('(').count() != run.matches(')').count());
         let mut pieces = Vec::new();
