@@ -50,7 +50,7 @@ class CarryOver {
   struct Standing {
     Amount accepted;
     std::string first_doubt;
-    std::uint64_t doubt_digest = 0;  // of all doubts since then
+    std::uint64_t doubt_digest = 0;  // of that doubt and all later ones
   };
 
   CarryOver(const Rules& rules, StateFile file);

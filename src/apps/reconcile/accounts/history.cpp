@@ -165,8 +165,8 @@ class Tracer {
   // Also continues the balance through a statement that has none.
   void link(const Statement& previous, Statement& next) {
     const bool share_days = previous.days.is_empty() || next.days.is_empty() || next.days.first <= previous.days.last;
-    const std::string pair =
-        fmt::format("{}{} and {}", previous.name, previous.is_carried ? " (earlier run)" : "", next.name);
+    const std::string pair = fmt::format("{}{} and {}{}", previous.name, previous.is_carried ? " (earlier run)" : "",
+                                         next.name, next.account.empty() ? "" : " of " + account_.name());
     bool follows = previous.has_stated_days && next.has_stated_days && !share_days;
     if (previous.closing && next.opening) {
       // An account that returns to one balance every day has equal balances in overlapping statements, too.
@@ -176,7 +176,7 @@ class Tracer {
         add_doubt(
             share_days ? history.breaks : history.caveats.doubts,
             fmt::format("the balances of {} do not continue: the first closes with {}, and the second opens with {}. "
-                        "Give each statement once{}.",
+                        "Add what is missing, and give each statement once{}.",
                         pair, previous.closing->to_text(), next.opening->to_text(),
                         next.account.empty() ? ", or set [file] separate_accounts = true" : ""));
         if (!share_days) return;

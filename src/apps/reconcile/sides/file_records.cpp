@@ -144,7 +144,7 @@ class FileRecordReader {
       const std::string text = "1.0 " + std::string(word.begin(), word.end());
       check_amount_currency(currencies_in_amount(text));
       const bool is_debit = parse_local_number(text, DecimalSeparator::point).value_or(Amount()).is_negative();
-      const bool is_credit = fold_text(text) == "1.0 cr";
+      const bool is_credit = text == "1.0 +" || fold_text(text) == "1.0 cr";
       if (((is_debit && amount > Amount()) || (is_credit && amount.is_negative())) &&
           rules_.amount.sign != AmountRule::Sign::ignore)
         reject_contradiction(

@@ -97,16 +97,19 @@ void FilterSurvey::report(std::uint64_t footer_start, Caveats& caveats) const {
   const auto add_doubt = [&](const Finding& finding, std::string_view cause, std::string_view rule) {
     if (finding.row == 0 || finding.row >= footer_start) return;
     caveats.doubts.push_back(
-        fmt::format("the filter on {} excludes row {}, but {}. Correct the file, or add {} to [file.except].",
+        fmt::format("the filter on {} excludes row {}, but {}. To exclude it anyway, add {} to [file.except].",
                     printable(finding.column), finding.row, cause, rule));
   };
-  add_doubt(unread_,
-            tabular::is_statement(info_.format) ? "the value is empty, or the row is a batch"
-                                                : "the cell is empty or an error",
-            fmt::format(R"(a condition that names the row, such as {} = "",)", printable(unread_.column)));
+  const std::string column = printable(unread_.column);
+  if (tabular::is_statement(info_.format))
+    add_doubt(unread_, "the value is empty, or the row is a batch",
+              fmt::format(R"(its type, batch = true or {} = "")", column));
+  else
+    add_doubt(unread_, "the cell is empty or an error; fill it in, or recalculate the workbook",
+              column + R"( = "" or the error's text)");
   const auto odd = std::ranges::find_if(odd_rows_, [&](const auto& one) { return !usual_sizes_.contains(one.first); });
   if (odd != odd_rows_.end())
-    add_doubt(odd->second, "the row has an unusual number of cells, so they may be shifted", "the row's value");
+    add_doubt(odd->second, "the row has an unusual number of cells, so they may be shifted", "its value");
   if (unsigned_row_ > 0 && unsigned_row_ < footer_start && has_credit_marks_)
     caveats.doubts.push_back(fmt::format(
         "the sign of row {} is unknown, because its cell for file_negative_if is empty or an error. Correct the cell.",

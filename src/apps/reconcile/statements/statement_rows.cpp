@@ -77,7 +77,7 @@ Result<void> StatementRows::end_statement(bool requires_closing) {
   }
   statement_.is_opening_stated = statement_.opening.has_value();
   statement_.is_closing_stated = statement_.closing.has_value();
-  statement_.name = describe_statement();
+  statement_.name = "statement " + excerpt(statement_.name);
   statement_.last_row = row_count_;
   statements_.push_back(std::exchange(statement_, {}));
   totals_ = {};
