@@ -6,10 +6,13 @@
 #include <filesystem>
 #include <thread>
 
+#include "access/sdk/client.hpp"
+#include "apps/export/service/balance_reader.hpp"
 #include "apps/export/service/config.hpp"
 #include "apps/export/service/cursor.hpp"
 #include "apps/export/service/token_check.hpp"
 #include "base/hex.hpp"
+#include "base/text_encoding.hpp"
 
 namespace hanse::exporter {
 namespace {
@@ -180,6 +183,24 @@ class ExportLedger final : public reconcile::Ledger {
                          {.with_tokens = true}));
     const auto found = decimals_.find(address);
     return found == decimals_.end() ? std::nullopt : std::optional(found->second.second);
+  }
+
+  Result<std::string> balance(const reconcile::BalanceQuery& query, BlockNumber block) override {
+    const std::optional<GroupSourceOptions>& node = config_.source.group;
+    if (!node) return fail(Code::not_supported, "a channel has no token or coin balances; remove [balance]");
+    if (!node->archive.empty())
+      return fail(Code::not_supported, "an archive has no balances; set [source] url to a node, or remove [balance]");
+    if (source_error_) return fail(*source_error_, "[balance] needs a running node: {}", source_error_->text);
+    sdk::JsonRpcClient rpc(node->server());
+    const BalanceSources sources{.call = std::bind_front(&sdk::JsonRpcClient::call, &rpc),
+                                 .group = node->group,
+                                 .blocks = *source_,
+                                 .sink = sink_.get(),
+                                 .exported_tables = sink_ ? tables_ : std::vector<TablePtr>(),
+                                 .exported_blocks = {config_.from_block, last_block_}};
+    const auto units = read_balance(sources, query, block);
+    if (units) return units->to_decimal();
+    return fail(units.error(), "cannot read the balance after block {}: {}", block, printable(units.error().text));
   }
 
  private:

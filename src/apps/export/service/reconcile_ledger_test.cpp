@@ -107,5 +107,16 @@ TEST_F(LedgerPeriod, FindsTheRowsOfAChannelWhoseTimesAreOutOfOrder) {
   EXPECT_EQ(blocks_in(3000, 6000), "rejected");
 }
 
+TEST_F(LedgerPeriod, HasNoBalanceWithoutARunningGroup) {
+  ASSERT_TRUE(run());
+  const auto error = [&] { return open_ledger(config).value()->balance({.token = "0x01"}, 3).error().text; };
+  EXPECT_PRED_FORMAT2(testing::IsSubstring, "a channel", error());
+  config.source.group = {.archive = "blocks"};
+  EXPECT_PRED_FORMAT2(testing::IsSubstring, "an archive", error());
+  config.source.group->archive.clear();
+  chain.is_down = true;
+  EXPECT_PRED_FORMAT2(testing::IsSubstring, "the node is down", error());
+}
+
 }  // namespace
 }  // namespace hanse::exporter::service_test
