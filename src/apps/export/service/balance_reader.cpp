@@ -40,6 +40,8 @@ class BalanceReader {
       return fail(Code::not_found, "the node has only reached block {}; use a node that is in sync", ledger_.head);
     if (!query_.account.empty()) account_ = TRY(fixed_from_hex<Address::kSize>(query_.account));
     if (!query_.token.empty()) token_ = TRY(fixed_from_hex<Address::kSize>(query_.token));
+    if (token_ && account_ == Address())
+      return fail(Code::bad_config, "the zero address holds no tokens; remove [balance] account to compare the supply");
     if (token_) TRY(check_token());
     if (token_ && account_) TRY(check_balance_is_public());
     if (block < 0) return U256();
@@ -168,13 +170,14 @@ class BalanceReader {
                   "the node no longer has that state, and the coin transfers of block {} are unknown ({}); set [chain] "
                   "export to an export that follows the chain, or use a node whose [storage] history_blocks covers it",
                   rows.integer(0, 0), rows.text(0, column_of(rows, "reason")));
-    const std::size_t token = column_of(rows, "token_address"), amount = column_of(rows, "amount");
+    const std::size_t token = column_of(rows, "token_address"), standard = column_of(rows, "standard");
+    const std::size_t amount = column_of(rows, "amount");
     std::size_t from = column_of(rows, "from_address"), to = column_of(rows, "to_address");
     // The supply grows by what leaves the zero address.
     if (!account_) std::swap(from, to);
     const std::string holder = to_hex0x(account_.value_or(Address()));
     for (std::size_t row = 0; row < rows.size(); ++row) {
-      if (token_ && rows.text(row, token) != query_.token) continue;
+      if (token_ && (rows.text(row, token) != query_.token || rows.text(row, standard) != "erc20")) continue;
       const auto is_holder = [&](std::size_t column) {
         return !rows.is_null(row, column) && rows.text(row, column) == holder;
       };

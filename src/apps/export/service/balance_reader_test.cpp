@@ -159,6 +159,10 @@ TEST_F(BalanceReading, RejectsAnAddressThatIsNoTokenEvenBeforeTheFirstBlock) {
   EXPECT_PRED_FORMAT2(IsSubstring, "not an ERC-20 token", balances(kSupply));
 }
 
+TEST_F(BalanceReading, RejectsTheAddressOfMintsAsAnAccount) {
+  EXPECT_PRED_FORMAT2(IsSubstring, "zero address", balances({kSupply.token, to_hex0x(Address())}));
+}
+
 TEST_F(BalanceReading, KnowsTheSupplyButNotTheBalanceOfAConfidentialAccount) {
   is_registered = true;
   EXPECT_EQ(balances(kSupply), kSupplies);
