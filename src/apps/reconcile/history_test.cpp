@@ -19,7 +19,7 @@
 #include "apps/reconcile/test_ledger.hpp"
 #include "base/prng.hpp"
 
-namespace hanse::reconcile::history {
+namespace hanse::reconcile::history_test {
 namespace {
 
 enum class Filter : std::uint8_t { none, credits, only_payments, except_fees };
@@ -289,6 +289,13 @@ struct History {
 
 class Histories : public testing::Test {
  protected:
+  // Each run syncs the state file, which on a disk takes ten times as long as the run itself.
+  Histories() {
+    const std::filesystem::path in_memory = "/dev/shm" / directory_.filename();
+    if (std::error_code error; std::filesystem::create_directory(in_memory, error)) directory_ = in_memory;
+  }
+  ~Histories() override { std::filesystem::remove_all(directory_); }
+
   // Appends the rules, the files and the result to the transcript.
   Result<Summary> reconcile(History& history, int run, const std::vector<std::string>& texts, Ledger& ledger) {
     Request request{.from = iso_date(run == 0 ? 0 : history.last_day(run - 1) + 1),
@@ -296,13 +303,13 @@ class Histories : public testing::Test {
     request.now_ms = TestPayment{.time = "2026-02-01T00:00:00Z"}.time_ms();
     transcript_ += fmt::format("== --from {} --to {}\n{}", request.from, request.to, history.rules(run));
     for (std::size_t index = 0; index < texts.size(); ++index) {
-      const std::string path = directory_.path() / fmt::format("file{}", index);
+      const std::string path = directory_ / fmt::format("file{}", index);
       std::ofstream(path) << texts[index];
       (index == 0 ? request.file : request.more_files.emplace_back()) = path;
       transcript_ += fmt::format("-- file{}\n{}", index, texts[index]);
     }
     auto config = ConfigFile::parse(history.rules(run), "rules.ini").value();
-    Rules rules = TRY(read_rules(config, directory_.path()));
+    Rules rules = TRY(read_rules(config, directory_));
     TRY(config.check_all_read());
     rules.memory_bytes = std::size_t{1} << 20;
     return run_reconciliation(rules, ledger, request);
@@ -322,7 +329,7 @@ class Histories : public testing::Test {
           {entry.reference, std::to_string(entry.cents), iso_date(entry.day) + "T12:00:00Z"});
       transcript_ += fmt::format("chain: {} {} {}\n", iso_date(entry.day), entry.reference, decimal(entry.cents));
     }
-    std::filesystem::remove(directory_.path() / "state");
+    std::filesystem::remove(directory_ / "state");
     const std::string change = kChangeNames.at(std::to_underlying(history.change));
     const std::string layout = kLayoutNames.at(std::to_underlying(history.layout));
     for (int run = 0; run < std::ssize(history.last_days); ++run) {
@@ -347,7 +354,8 @@ class Histories : public testing::Test {
     }
   }
 
-  TemporaryFolder directory_{"history"};
+  TemporaryFolder on_disk_{"history"};
+  std::filesystem::path directory_ = on_disk_.path();
   std::string transcript_;
   std::map<std::string, std::string> failures_;  // the shortest transcript of each kind
   std::set<std::pair<std::string, Verdict>> seen_;
@@ -368,4 +376,4 @@ TEST_F(Histories, AreCleanExactlyIfTheyAreCompleteAndTheMoneyAgrees) {
 }
 
 }  // namespace
-}  // namespace hanse::reconcile::history
+}  // namespace hanse::reconcile::history_test

@@ -10,7 +10,7 @@
 
 #include "apps/reconcile/test_statements.hpp"
 
-namespace hanse::reconcile::history {
+namespace hanse::reconcile::history_test {
 
 // The last three are tables: CSV with a balance column, and CSV or fixed width with opening and closing labels.
 enum class Layout : std::uint8_t { camt, mt940, bai2, ofx, running_csv, labelled_csv, fixed_width };
@@ -191,4 +191,4 @@ inline std::string layout_rules(Layout layout) {
          (layout == Layout::fixed_width ? "widths=12,12,12,12\n" : "");
 }
 
-}  // namespace hanse::reconcile::history
+}  // namespace hanse::reconcile::history_test
