@@ -3,7 +3,7 @@
 // Copyright the Hanse authors
 // Reconciles statements with planted differences against a development chain, and prints CPU time and peak memory.
 //   --rows N       payments in the statement (default 3000; a workbook holds about a million)
-//   --stages A,B   formats, export, reports and carry (the default); memory, which uses ten times the rows
+//   --stages A,B   formats, export, reports, carry and balance (the default); memory, which uses ten times the rows
 //   --files A,B    the files of the formats stage
 import assert from 'node:assert/strict';
 import { execFile } from 'node:child_process';
@@ -12,9 +12,10 @@ import { existsSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
 import { Context } from './export/context.mjs';
-import { accounts, ethers, hanse, option, root, rpc } from './harness/chain.mjs';
+import { accept, accounts, ethers, hanse, option, root, rpc } from './harness/chain.mjs';
 import { scenario } from './harness/runner.mjs';
 import { selectStages } from './harness/stages.mjs';
+import { checkBalance } from './reconcile/balance.mjs';
 import { Payments, centsOf, describeLine, expectedDifferences, idOf } from './reconcile/payments.mjs';
 
 const kFirstDataRows = {
@@ -236,10 +237,12 @@ const kStages = {
   export: () => scenario('an export gives the same differences once it has reached the period', checkExport),
   reports: () => scenario('all reports agree, and their proofs verify', checkReports),
   carry: () => scenario('256-bit token transfers carry over until a corrected file matches them', checkCarryOver),
+  balance: () => accept('a closing balance is compared with a token after the node has pruned that state',
+    { nodes: 1, form: 'air', consensus: 'raft' }, checkBalance),
   memory: () => scenario('memory stays bounded with ten times the rows', checkMemory),
 };
 
-const stages = selectStages(Object.keys(kStages), ['formats', 'export', 'reports', 'carry']);
+const stages = selectStages(Object.keys(kStages), ['formats', 'export', 'reports', 'carry', 'balance']);
 try {
   chain = await context.startDevChain('--timestamp', String(Date.parse('2026-01-19') / 1000));
   payments = await Payments.deploy(chain.url);
