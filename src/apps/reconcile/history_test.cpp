@@ -9,8 +9,9 @@
 // - It comes after the last balance so far, such as the loss of the last statement. The next balance must expose it.
 // - It comes before the first balance, and there is no [balance] rule: the loss of the first statement, or a change
 //   to the first OFX statement or to the first row of a table with a balance column.
-// - It loses or repeats rows that add up to zero, and no statement number or page shows that.
+// - It loses or repeats rows that add up to zero, and no statement number, page or OFX period shows that.
 // Days without a statement prove nothing, because banks skip empty days. Nor do banks' references, which may repeat.
+// One correct set need not be clean: a return in a format that cannot mark it, under a filter on the amount's sign.
 //
 // HANSE_HISTORY_SEEDS sets the number of histories.
 #include <set>
@@ -87,11 +88,11 @@ struct History {
     const int kind = draw(0, 7);
     if (kind == 0) entry = {"CHARGES", -150, true};
     if (kind == 1 && balance != 0) entry.cents = -balance;
+    if (entry.cents < 0) entry.reference += "D";  // A debit with a credit's reference and amount is a return.
     if (kind >= 6 && !undoable.empty()) {
       const auto original = pick(undoable);
       entry = {original->reference, -original->cents, original->is_fee};
-      if (layout <= Layout::bai2)
-        entry.undo = kind == 6 && !entry.is_fee ? Entry::Undo::returned : Entry::Undo::reversed;
+      entry.undo = kind == 6 && !entry.is_fee ? Entry::Undo::returned : Entry::Undo::reversed;
       undoable.erase(original);
     } else {
       undoable.push_back(entry);
@@ -117,6 +118,7 @@ struct History {
                             .opening_day = page == 1 ? day - opening_lag : day,
                             .number = number,
                             .page = page,
+                            .first_day = truth.empty() ? 0 : truth.back().day + 1,
                             .has_pending_entry = random.chance(1, 8),
                             .opening = balance,
                             .run = run};
@@ -230,6 +232,7 @@ struct History {
       is_wrong |=
           continues ? statement.day != previous->day || statement.page != previous->page + 1 : statement.page != 1;
       is_wrong |= has_numbers && previous != nullptr && statement.number > previous->number + 1;
+      is_wrong |= layout == Layout::ofx && previous != nullptr && statement.first_day != previous->day + 1;
       if (layout != Layout::ofx && layout != Layout::running_csv) state(statement.opening);
       for (const Entry& entry : statement.entries) {
         if (balance) *balance += entry.cents;
@@ -247,6 +250,13 @@ struct History {
   Verdict verdict(int run) const {
     const bool is_chain_right =
         money(chain, run) == money(compared_entries(truth), run) && change != Change::chain_hides;
+    const auto has_return = [&](const Statement& statement) {
+      return statement.run <= run &&
+             std::ranges::count(statement.entries, Entry::Undo::none, &Entry::undo) < std::ssize(statement.entries);
+    };
+    const bool is_filter_blind =
+        filter == Filter::credits && layout >= Layout::ofx && std::ranges::any_of(truth, has_return);
+    if (run < changed_run && is_chain_right && is_filter_blind) return Verdict::either;
     if (run < changed_run) return is_chain_right ? Verdict::clean : Verdict::not_clean;
     if (change == Change::repeat_statement && is_chain_right) return Verdict::either;
     if (change == Change::repeat_statement && layout != Layout::running_csv) return Verdict::not_clean;

@@ -35,6 +35,7 @@ struct Entry {
 // One day's statement, or a page of it.
 struct Statement {
   int day = 0, opening_day = 0, number = 0, page = 1;
+  int first_day = 0;  // the day after the previous statement; only OFX states it
   bool is_last_page = true, has_pending_entry = false;
   std::int64_t opening = 0, closing = 0;
   std::vector<Entry> entries;
@@ -59,9 +60,9 @@ inline std::string decimal(std::int64_t cents) { return (cents < 0 ? "-" : "") +
 inline std::string amount_of(const Entry& entry, std::string text) {
   return entry.blank == Entry::Blank::amount ? "" : std::move(text);
 }
-inline std::string type_of(const Entry& entry, const char* payment, const char* fee, const char* returned) {
+inline std::string type_of(const Entry& entry, const char* payment, const char* fee, const char* returned = nullptr) {
   if (entry.blank == Entry::Blank::type) return "";
-  if (entry.undo == Entry::Undo::returned) return returned;
+  if (entry.undo == Entry::Undo::returned && returned != nullptr) return returned;
   return entry.is_fee ? fee : payment;
 }
 
@@ -138,11 +139,11 @@ inline std::string ofx(const Statement& statement) {
   const std::string day = short_date(statement.day, 8);
   std::string text = fmt::format(
       "<STMTTRNRS><STMTRS><CURDEF>EUR<BANKACCTFROM><ACCTID>DE02</"
-      "BANKACCTFROM>\n<BANKTRANLIST><DTSTART>{0}<DTEND>{0}235959\n",
-      day);
+      "BANKACCTFROM>\n<BANKTRANLIST><DTSTART>{}<DTEND>{}235959\n",
+      short_date(statement.first_day, 8), day);
   for (const Entry& entry : statement.entries)
     text += fmt::format("<STMTTRN><TRNTYPE>{}<DTPOSTED>{}<DTAVAIL>{}<TRNAMT>{}<FITID>B{}<REFNUM>{}</STMTTRN>\n",
-                        type_of(entry, "XFER", "FEE", ""), short_date(entry.day, 8), short_date(entry.value_day, 8),
+                        type_of(entry, "XFER", "FEE"), short_date(entry.day, 8), short_date(entry.value_day, 8),
                         amount_of(entry, decimal(entry.cents)), entry.id, entry.reference);
   return text + fmt::format("</BANKTRANLIST><LEDGERBAL><BALAMT>{}<DTASOF>{}235959</LEDGERBAL></STMTRS></STMTTRNRS>\n",
                             decimal(statement.closing), day);
@@ -162,7 +163,7 @@ inline std::string table(Layout layout, std::span<const Statement> statements, b
   for (const Statement& statement : statements) {
     if (layout != Layout::running_csv) add(iso_date(statement.opening_day), "Opening", "", decimal(statement.opening));
     for (const Entry& entry : statement.entries)
-      add(iso_date(entry.day), entry.reference, type_of(entry, "settled", "internal", ""),
+      add(iso_date(entry.day), entry.reference, type_of(entry, "settled", "internal"),
           amount_of(entry, decimal(entry.cents)), decimal(entry.balance));
     if (layout != Layout::running_csv) add(iso_date(statement.day), "Closing", "", decimal(statement.closing));
   }
