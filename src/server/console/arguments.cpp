@@ -19,6 +19,7 @@ namespace {
 
 constexpr std::size_t kNameSizeMax = 200, kSecretSizeMax = 4'000, kTextSizeMax = 4u << 20;
 constexpr std::uint64_t kWholeMax = 1ull << 53;
+constexpr std::string_view kPrivateUploads[] = {"file", "more_files", "lookups", "rules_file"};
 
 Result<Json> checked_text(std::string_view text, std::size_t size_max, bool is_one_line) {
   if (text.size() > size_max) return fail(Code::too_large, "must be at most {} bytes", size_max);
@@ -125,7 +126,7 @@ Json Arguments::summary(std::span<const Field> fields) const {
     const Json& value = (*this)[field.name];
     const std::string whole = value.is_string() ? text(field.name) : json_text(value);
     if (field.name == "values" && whole.contains("\"password\"")) continue;      // A task's misplaced password.
-    const bool is_shown = whole.size() <= kNameSizeMax && field.name != "file";  // Uploads are private.
+    const bool is_shown = whole.size() <= kNameSizeMax && std::ranges::count(kPrivateUploads, field.name) == 0;
     summary[field.name] = is_shown ? value : Json("sha256:" + to_hex(sha256(as_bytes(whole))));
   }
   return summary;

@@ -129,9 +129,10 @@ std::span<const Method> own_methods() {
        reconcile_preview, "get the format, columns and first rows of a file of up to 4 MiB, like `hanse reconcile --preview`", "{*:any}"},
       {"reconcile-tables", developer, acts, {kGroup, {"rules", Kind::list, false}}, reconcile_tables, "list the ledger's tables, like `hanse reconcile --tables`",
        "{tables:[{name:text columns:[{name:text type:text}]}]}"},
-      {"reconcile", developer, changes, {kGroup, kName, {"file", Kind::data}, {"rules", Kind::list}, {"from", Kind::name, false}, {"to", Kind::name, false}, {"differences_only", Kind::flag, false}},
-       reconcile_upload, "compare a file of up to 4 MiB with the group; `rules` is a list of [section, key, value], and the reports are in base64",
-       "{summary:{*:any} differences:[{*:text}] rules:text reports:{csv:text xlsx:text html:text}}"},
+      {"reconcile", developer, changes, {kGroup, kName, {"file", Kind::data}, {"more_files", Kind::list, false}, {"rules", Kind::list, false}, {"rules_file", Kind::text, false}, {"lookups", Kind::list, false},
+       {"from", Kind::name, false}, {"to", Kind::name, false}, {"from_block", Kind::name, false}, {"to_block", Kind::name, false}, {"differences_only", Kind::flag, false}},
+       reconcile_upload, "compare files of up to 4 MiB in total with the group; pass `rules` as a list of [section, key, value], or `rules_file` as text; `more_files` and `lookups` are lists of [name, hex], and the reports are in base64",
+       "{summary:{*:any} differences:[{*:text}] rules:text is_currency_checked:flag reports:{csv:text xlsx:text html:text}}"},
   };
   // clang-format on
   return kMethods;

@@ -67,6 +67,8 @@ ReconcileJob::~ReconcileJob() {
 std::string ReconcileJob::path(std::string_view name) const { return fmt::format("{}/{}", directory_, name); }
 
 Result<void> ReconcileJob::write(std::string_view name, std::string_view content) const {
+  std::error_code ignored;  // The write reports a failure.
+  std::filesystem::create_directory(std::filesystem::path(path(name)).parent_path(), ignored);
   return write_small_file(path(name), content, kSecretMode, false);
 }
 

@@ -19,6 +19,7 @@ class ReconcileJob {
   ~ReconcileJob();
 
   std::string path(std::string_view name) const;
+  // `name` may start with one directory, which is created.
   Result<void> write(std::string_view name, std::string_view content) const;
   // Runs the command in the directory and returns its JSON output. Errors: bad_request, too_large, timeout, io.
   Result<Json> run(const std::vector<std::string>& arguments, const std::stop_token& stop) const;

@@ -5,49 +5,53 @@
 #include <fstream>
 
 #include "base/base64.hpp"
+#include "base/text_encoding.hpp"
 #include "net/address.hpp"
 #include "net/client/server_url.hpp"
 #include "server/console/methods.hpp"
 #include "server/console/reconcile_job.hpp"
+#include "server/console/reconcile_rules.hpp"
 
 namespace hanse::console {
 namespace {
 
 constexpr std::size_t kUploadBytesMax = 4u << 20, kReportsBytesMax = 32u << 20, kListedDifferencesMax = 5'000;
-constexpr std::size_t kRuleCountMax = 200, kRuleValueBytesMax = 8u << 10;
+constexpr std::size_t kRuleCountMax = 200, kRuleValueBytesMax = 8u << 10, kFileCountMax = 100, kNameBytesMax = 200;
 constexpr const char* kReportFormats[] = {"csv", "xlsx", "html"};
 
-// The keys that a user may set, by section. None of them may name a file or a host. A name follows a trailing dot.
-constexpr std::pair<std::string_view, std::string_view> kAllowedRuleKeys[] = {
-    {"reconcile", "time_zone"},
-    {"file", "format encoding separator sheet header_row footer_rows"},
-    {"chain", "table"},
-    {"chain.only", "token_address from_address to_address"},
-    {"contract.", "signatures address"},
-    {"token.", "address"},
-    {"field.", "file chain normalize"},
-    {"amount", "file chain decimals decimal_separator sign"},
-    {"time", "file date_format"},
-    {"match.", "keys compare group amount_tolerance time_tolerance"},
+// The caller names these files, so they stay out of the job's working directory, where other names have a meaning.
+const std::string kRulesDirectory = "rules-and-lookups/";
+
+struct Upload {
+  std::string name;
+  Bytes content;
 };
 
-bool is_allowed_rule(std::string_view section, const std::string& key) {
-  if (section.find_first_not_of("abcdefghijklmnopqrstuvwxyz0123456789_.") != std::string_view::npos) return false;
-  return std::ranges::any_of(kAllowedRuleKeys, [&](const auto& allowed) {
-    const auto& [name, keys] = allowed;
-    return (name.ends_with('.') ? section.starts_with(name) : section == name) &&
-           std::ranges::count(choices_of({.choices = keys}), key) != 0;
-  });
+bool is_one_line(std::string_view text) {
+  return std::ranges::none_of(text, [](unsigned char c) { return c < ' '; });
 }
 
-Result<void> check_rule(const std::string& section, const std::string& key, const std::string& value) {
-  if (!is_allowed_rule(section, key))
-    return fail(Code::bad_request, "rules: [{:.64}] {:.64} cannot be set in the console", section, key);
-  if (value.size() > kRuleValueBytesMax || std::ranges::any_of(value, [](unsigned char c) { return c < ' '; }))
-    return fail(Code::bad_request, "rules: {} must be one line of at most {} bytes", key, kRuleValueBytesMax);
-  if (key == "time_zone" && value.contains('.'))  // Zones are looked up as files.
-    return fail(Code::bad_request, "rules: time_zone must be a name such as Europe/Berlin, or an offset");
-  return {};
+bool is_strings(const Json& item, std::size_t count) {
+  return item.is_array() && item.size() == count &&
+         std::all_of(item.begin(), item.end(), std::mem_fn(&Json::is_string));
+}
+
+// Reads a list of [name, hex].
+Result<std::vector<Upload>> uploads_in(const Call& call, std::string_view argument) {
+  const Json& given = call.arguments[argument];
+  if (given.size() > kFileCountMax)
+    return fail(Code::too_large, "{}: at most {} files are allowed; use a ZIP archive", argument, kFileCountMax);
+  std::vector<Upload> uploads;
+  for (const Json& item : given) {
+    if (!is_strings(item, 2)) return fail(Code::bad_request, "{}: each item must be [name, hex]", argument);
+    const auto [name, hex] = item.get<std::array<std::string, 2>>();
+    if (name.empty() || name.size() > kNameBytesMax || name == "." || name == ".." || name == kRulesName ||
+        name.contains('/') || !is_one_line(name))
+      return fail(Code::bad_request, "{}: rename the file \"{:.64}\"; a name has up to {} bytes and no directory",
+                  argument, printable(name), kNameBytesMax);
+    uploads.push_back({name, TRY(from_hex(hex))});
+  }
+  return uploads;
 }
 
 // Checks the port whose address session() reports: the node's, or else that of its first RPC service with one.
@@ -69,31 +73,59 @@ Result<std::string> own_source_section(const Call& call) {
   return fmt::format("[source]\nurl = http://{}\ngroup = {}\n", own.value("native", ""), call.ledger.id());
 }
 
-Result<std::string> rules_file_text(const Call& call) {
+// Returns the argument `rules_file`, or writes the argument `rules` as such a file.
+Result<std::string> given_rules(const Call& call) {
   const Json& given = call.arguments["rules"];
+  if (call.arguments.has("rules_file")) {
+    if (!given.empty()) return fail(Code::bad_request, "pass either rules or rules_file");
+    return call.arguments.text("rules_file");
+  }
   if (given.size() > kRuleCountMax) return fail(Code::too_large, "rules: at most {} items are allowed", kRuleCountMax);
-  std::string text = TRY(own_source_section(call));
-  std::string previous_section;
+  std::string text, previous_section;
   for (const Json& rule : given) {
-    if (!rule.is_array() || rule.size() != 3 || !std::all_of(rule.begin(), rule.end(), std::mem_fn(&Json::is_string)))
+    if (!is_strings(rule, 3))
       return fail(Code::bad_request, "rules: each item must be three strings: [section, key, value]");
     const auto [section, key, value] = rule.get<std::array<std::string, 3>>();
-    TRY(check_rule(section, key, value));
-    if (section != previous_section) text += fmt::format("\n[{}]\n", section);
+    TRY(check_rule_key(section, key));
+    if (value.size() > kRuleValueBytesMax || !is_one_line(section + key + value))
+      return fail(Code::bad_request, "rules: {:.64} must be one line of at most {} bytes", key, kRuleValueBytesMax);
+    if (section != previous_section) text += fmt::format("{}[{}]\n", text.empty() ? "" : "\n", section);
     previous_section = section;
     text += fmt::format("{} = {}\n", key, value);
   }
   return text;
 }
 
-Result<ReconcileJob> start_job_with_upload(const Call& call) {
+Result<CheckedRules> checked_rules(const Call& call, const std::vector<Upload>& lookups) {
+  std::set<std::string> names;
+  for (const Upload& lookup : lookups)
+    if (!names.insert(lookup.name).second)
+      return fail(Code::bad_request, "two lookup tables are named {}", lookup.name);
+  const std::string text = TRY(given_rules(call));
+  return confine_rules(text, TRY(own_source_section(call)), names);
+}
+
+// `other_bytes` is the size of the request's other files.
+Result<ReconcileJob> start_job_with_upload(const Call& call, std::size_t other_bytes = 0) {
   const Bytes upload = call.arguments.bytes("file");
-  if (upload.size() > kUploadBytesMax)
-    return fail(Code::too_large, "the file exceeds {} MiB; use `hanse reconcile`", kUploadBytesMax >> 20);
+  if (upload.size() + other_bytes > kUploadBytesMax)
+    return fail(Code::too_large, "the upload exceeds {} MiB; use `hanse reconcile`", kUploadBytesMax >> 20);
   auto job =
       TRY(ReconcileJob::start(call.kept.reconcile_mutex, node::console_folder(call.node.config.folder) + "/reconcile"));
   TRY(job.write("upload", as_text(upload)));
   return job;
+}
+
+// Users know their files by name, so an error omits the directory.
+Result<Json> run_with_rules(const Call& call, const ReconcileJob& job, const CheckedRules& rules,
+                            std::vector<std::string> arguments) {
+  arguments.insert(arguments.begin(), kRulesDirectory + kRulesName);
+  TRY(job.write(arguments.front(), rules.text));
+  auto output = job.run(arguments, call.stop);
+  if (const std::size_t start = output ? std::string::npos : output.error().text.find(kRulesDirectory);
+      start != std::string::npos)
+    output.error().text.erase(start, kRulesDirectory.size());
+  return output;
 }
 
 // Joins each value to its option, so that it cannot be taken for another option.
@@ -150,22 +182,34 @@ Result<Json> reconcile_preview(const Call& call) {
 }
 
 Result<Json> reconcile_tables(const Call& call) {
-  const auto text = TRY(rules_file_text(call));
+  const auto rules = TRY(checked_rules(call, {}));
   const auto job = TRY(start_job_with_upload(call));
-  TRY(job.write("rules.ini", text));
-  return job.run({"--tables", "rules.ini"}, call.stop);
+  return run_with_rules(call, job, rules, {"--tables"});
 }
 
 Result<Json> reconcile_upload(const Call& call) {
-  const auto text = TRY(rules_file_text(call));
-  const auto job = TRY(start_job_with_upload(call));
-  TRY(job.write("rules.ini", text));
-  auto arguments = options_from(call, {"name", "from", "to"});
-  arguments.insert(arguments.end(), {"rules.ini", "upload", "--report=report.jsonl"});
+  if (!call.arguments.has("rules") && !call.arguments.has("rules_file"))
+    return fail(Code::bad_request, "rules is required, or else rules_file");
+  const auto more_files = TRY(uploads_in(call, "more_files"));
+  const auto lookups = TRY(uploads_in(call, "lookups"));
+  const auto rules = TRY(checked_rules(call, lookups));
+  std::size_t other_bytes = 0;
+  for (const auto* uploads : {&more_files, &lookups})
+    for (const Upload& upload : *uploads) other_bytes += upload.content.size();
+  const auto job = TRY(start_job_with_upload(call, other_bytes));
+  for (const Upload& lookup : lookups) TRY(job.write(kRulesDirectory + lookup.name, as_text(lookup.content)));
+  std::vector<std::string> arguments{"upload"};
+  for (const Upload& file : more_files) {
+    arguments.push_back(fmt::format("file-{}/{}", arguments.size() + 1, file.name));
+    TRY(job.write(arguments.back(), as_text(file.content)));
+  }
+  std::ranges::move(options_from(call, {"name", "from", "to", "from_block", "to_block"}),
+                    std::back_inserter(arguments));
+  arguments.emplace_back("--report=report.jsonl");
   for (const char* format : kReportFormats) arguments.push_back(fmt::format("--report=report.{}", format));
   if (call.arguments.flag("differences_only")) arguments.emplace_back("--differences-only");
-  Json result{{"rules", text}};
-  result["summary"] = TRY(job.run(arguments, call.stop));
+  Json result{{"rules", rules.text}, {"is_currency_checked", rules.has_currency}};
+  result["summary"] = TRY(run_with_rules(call, job, rules, std::move(arguments)));
   result["reports"] = TRY(read_reports(job));
   result["differences"] = TRY(read_differences(job, result["summary"].value("differences", std::size_t{0})));
   return result;
