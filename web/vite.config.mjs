@@ -3,6 +3,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import vue from '@vitejs/plugin-vue';
+import { libraryAbi } from './library-abi.mjs';
 
 // licences.txt: those of every package of which something is in the page.
 function licences() {
@@ -30,7 +31,7 @@ const verifier = fileURLToPath(new URL('../verifiers/typescript/src', import.met
 
 export default {
   base: './', // A proxy may serve the console under a path.
-  plugins: [vue(), licences()],
+  plugins: [vue(), licences(), libraryAbi()],
   // The verifier is built from its sources, with this folder's copies of its packages.
   resolve: { alias: { '@hanse/verifier': `${verifier}/index.ts` }, dedupe: ['@noble/curves', '@noble/hashes'] },
   // The library of SM3 asks for Node's crypto only where a browser's is missing.

@@ -10,7 +10,7 @@ import { saved, webPackage } from './nodes.mjs';
 const { outputFiles: [bundle] } = webPackage('esbuild').buildSync({
   stdin: { contents: ['abi/coding', 'abi/scale', 'abi/contracts', 'abi/values', 'api/node', 'calls/wrappers', 'keys/native', 'tokens/amounts', 'wasm/deployment'].map(name => `export * from './${name}';`).join(''), resolveDir: join(root, 'web/src') },
   banner: { js: 'const localStorage = { getItem: () => "en" }, document = { documentElement: {}, createElement() {} }, addEventListener = () => {}, location = new URL("http://localhost/");' },
-  bundle: true, write: false, format: 'esm', external: ['crypto'],
+  bundle: true, write: false, format: 'esm', external: ['crypto', 'virtual:*'],
 });
 export const codecs = await import(saved('codecs.mjs', bundle.text));
 const { decodeCall, decodeEvent, decodeScale, encodeScale, entriesOf, entryOf, initCode, pathDeployment, selectorOf, status, withKind } = codecs;

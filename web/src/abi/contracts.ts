@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// The ABIs that the page knows: those that were saved for an address, the standards, and the built-in contracts.
+// The ABIs that the page knows: those saved for an address, the standards, the built-in contracts and the library.
 import { groupCache } from '../api/cache';
 import { ApiError } from '../api/client';
 import { builtIn, callGroup, web3 } from '../api/node';
@@ -141,13 +141,20 @@ export const contractAt = contracts.get;
 
 const entriesBySelector = groupCache(async type => {
   const found = new Map<string, Entry[]>();
-  for (const text of await callGroup<string[]>('abi-entries', { type }).catch(() => []))
+  const [saved, library] = await Promise.all([
+    callGroup<string[]>('abi-entries', { type }).catch(() => []),
+    import('virtual:library-abi').then(
+      all => all.default.filter(text => JSON.parse(text).type === type),
+      () => [],
+    ),
+  ]);
+  for (const text of [...saved, ...library])
     for (const entry of entriesIn(`[${text.startsWith('{') ? text : JSON.stringify(text)}]`))
       found.set(selectorOf(entry), [...(found.get(selectorOf(entry)) ?? []), { ...entry, isGuess: true }]);
   return found;
 });
 
-/** Returns the entries of all saved and verified ABIs whose selector starts `data`. */
+/** Returns the entries of all saved and verified ABIs, and then of the contract library, whose selector starts `data`. */
 export async function savedEntries(type: 'function' | 'event' | 'error', data: string): Promise<Entry[]> {
   return data.length < 10 ? [] : ((await entriesBySelector.get(type)).get(data.slice(0, 10)) ?? []);
 }
