@@ -104,12 +104,13 @@ async function useChain(chain) {
 }
 
 async function useToken(chain) {
-  const content = 'contract Coin { event Transfer(address indexed, address indexed, uint); constructor() { emit Transfer(address(0), msg.sender, 5); } }';
+  const content = 'contract Coin { event Transfer(address indexed, address indexed, uint); event PaymentReference(string); constructor() { emit Transfer(address(0), msg.sender, 5); emit PaymentReference("A1"); emit PaymentReference("A1"); } }';
   const wallet = walletAt(chain.web3(0)), [compiler] = await call('compilers'), input = { language: 'Solidity', sources: { coin: { content } } };
   const { at: address } = await deploy(wallet, (await call('compile', { compiler, input, path: 'coin' })).contracts.coin.Coin);
   await call('verify-contract', { address, compiler, input, name: 'Coin' });
   for (const method of ['verified-source', 'contract', 'tokens', 'holders']) await call(method, { address });
   for (const method of ['verified-source', 'holdings']) await call(method, { address: wallet.address });
+  for (const count of [1, 25]) await call('payments', { reference: 'A1', count });
   await call('remove-verification', { address });
   assert.equal(await call('verified-source', { address }), null);
 }

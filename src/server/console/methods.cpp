@@ -67,6 +67,8 @@ std::span<const Method> own_methods() {
       {"holdings", viewer, reads, {kGroup, kAddress, {"before", Kind::data, false}, kCount}, holdings, "list an account's balance of each token, then the token IDs that it owns; amounts are sums of transfer events", "Holdings"},
       {"search", viewer, reads, {kGroup, {"text"}}, search, "search by block number, hash, address, path, label or node name",
        "[{kind:'transaction'|'block'|'address'|'path'|'node' id:text|integer group:text name:text}]"},
+      {"payments", viewer, reads, {kGroup, {"reference"}, kBefore, kCount}, payments, "find token payments whose reference contains these words, newest first; the blocks from `first_block` on have been searched; continue until `older` is null, even if a page is empty",
+       "{items:[{hash:hash time_ms:integer token:address reference:text transfer:{from:address to:address amount:wei}|null}] older:integer|null first_block:integer}"},
       {"web3", viewer, relays, {kGroup, {"method"}, {"params", Kind::list, false}}, web3, "call a read-only Ethereum JSON-RPC method on any group; also available as web3/METHOD", "JsonRpcAnswer"},
       {"send", developer, changes, {kGroup, {"transaction", Kind::data}, {"native", Kind::flag, false}}, send, "submit a signed transaction and return its hash once it is in the pool", "{hash:hash}"},
       {"rebuild-index", admin, changes, {kGroup}, rebuild_index, "delete and rebuild the transaction index"},

@@ -83,6 +83,8 @@ Handler status, quorum, blocks, block, account, search, rebuild_index, web3, sen
 Handler transactions, transaction, trace, contracts;
 // token_methods.cpp
 Handler tokens, holders, holdings;
+// payment_methods.cpp
+Handler payments;
 // verification_methods.cpp
 Handler compilers, compile, verify_contract, verified_source, remove_verification;
 // user_methods.cpp

@@ -44,7 +44,7 @@ onMounted(() =>
       <NInput
         ref="input"
         v-model:value="text"
-        :placeholder="t('Hash, block, address, token or name (Ctrl+K)', '哈希、块高、地址、代币或名称（Ctrl+K）')"
+        :placeholder="t('Hash, block, address, name or reference (Ctrl+K)', '哈希、块高、地址、名称或附言（Ctrl+K）')"
         :input-props="{ 'aria-label': t('Search', '搜索') }" />
     </form>
     <select

@@ -6,6 +6,23 @@ import { cut } from '../text/format';
 import type { TokenTotals } from './balances';
 import { tokenNameOf, unitOf } from './metadata';
 
+export interface Payments {
+  reference: string;
+  items: {
+    hash: string;
+    time_ms: number;
+    token: string;
+    reference: string;
+    transfer: { from: string; to: string; amount: string } | null;
+  }[];
+  older: number | null;
+  first_block: number;
+}
+
+export async function findPayments(reference: string, before: number | null = null): Promise<Payments> {
+  return { ...(await callGroup<Payments>('payments', { reference, before })), reference };
+}
+
 const SEARCHED_MAX = 100; // Each token takes three contract calls.
 
 /** Searches the names and symbols of the most used tokens. */
