@@ -4,6 +4,7 @@
 import DataTable from '../components/DataTable.vue';
 import { count, cut, time, visible } from '../text/format';
 import { t } from '../text/language';
+import CallName from './CallName.vue';
 import { actionText, callerText, outcomeText, sourceText, type Entry } from './entries';
 
 defineProps<{ entries: Entry[] | undefined; empty: string }>();
@@ -50,7 +51,8 @@ const tone = (entry: Entry): string =>
         </p>
       </td>
       <td class="wraps">
-        <span :title="visible(one.action)">{{ visible(actionText(one)) }}</span>
+        <span :title="visible(one.action)">{{ visible(actionText(one)) }}</span>{{ ' '
+        }}<CallName v-if="one.transaction" :hash="one.transaction" :group="one.group" />
         <p>
           <strong :title="visible(one.target)"> {{ visible(cut(one.target, TARGET_SIZE_MAX)) }} </strong>{{ ' '
           }}<span class="faint">{{ visible(one.group) }}</span>
