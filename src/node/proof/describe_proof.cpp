@@ -6,6 +6,7 @@
 
 #include "base/hex.hpp"
 #include "base/text_encoding.hpp"
+#include "codec/abi_view.hpp"
 #include "codec/json_writer.hpp"
 #include "codec/tars.hpp"
 
@@ -65,10 +66,56 @@ std::string describe_fact(const ProvenRow& fact, const Proven& proven) {
   return words;
 }
 
-std::string describe_fact(const LogEntry& log, std::size_t place) {
+// The events of the contract library's tokens and their holder list. Only scalars are indexed, and none has a list.
+constexpr std::string_view kTokenEvents = R"(
+event Transfer(address indexed from, address indexed to, uint256 value)
+event Approval(address indexed owner, address indexed spender, uint256 value)
+event PaymentReference(string ref)
+event ForcedTransfer(address indexed from, address indexed to, uint256 amount, string reason)
+event FrozenSet(address indexed account, bool frozen, string reason)
+event AdmissionSet(address indexed account, bool admitted)
+event Paused(address account)
+event Unpaused(address account)
+event RoleGranted(bytes32 indexed role, address indexed account, address indexed sender)
+event RoleRevoked(bytes32 indexed role, address indexed account, address indexed sender)
+event ConfidentialTransfer(address indexed from, address indexed to, uint32 epoch, bytes amount, string ref)
+event Deposited(address indexed account, uint64 amount)
+event Withdrawn(address indexed account, uint64 amount)
+event Seized(address indexed account, address indexed to, uint64 amount, string reason))";
+
+std::string value_text(const abi::View& value) {
+  using enum abi::Type::Kind;
+  if (value.type().kind == unsigned_int) return U256::from_be(value.word()).to_decimal();
+  if (value.type().kind == boolean) return value.int64() != 0 ? "true" : "false";
+  return value.type().kind == string ? quoted(value.bytes()) : to_hex0x(value.bytes());
+}
+
+// Returns nothing unless the log fits the event.
+std::optional<std::string> decode_event(const abi::Declaration& event, const LogEntry& log, Suite suite) {
+  if (log.topics.size() != event.topic_count() || log.topics[0] != hash_of(suite, as_bytes(event.signature())))
+    return {};
+  std::vector<abi::Type> members = event.inputs.children;
+  std::erase_if(members, std::mem_fn(&abi::Type::is_indexed));
+  const abi::Type data_type = abi::tuple_type(std::move(members)).value();
+  if (abi::validate(data_type, log.data).defect != abi::Defect::none) return {};
+  std::string text = fmt::format("  Decoded by its signature, this is {}, with\n", event.name);
+  std::size_t topic = 1, member = 0;
+  for (const abi::Type& input : event.inputs.children) {
+    if (input.is_indexed && abi::validate(input, log.topics[topic]).defect != abi::Defect::none) return {};
+    const abi::View value =
+        input.is_indexed ? abi::View(input, log.topics[topic++]) : abi::View(data_type, log.data).item(member++);
+    text += fmt::format("    {} {}\n", input.name, value_text(value));
+  }
+  return text;
+}
+
+std::string describe_log(const LogEntry& log, std::size_t place, Suite suite) {
+  static const auto kEvents = abi::parse_declarations(kTokenEvents).value();
   std::string words = fmt::format("Event {} was emitted by {}, with\n", place, to_hex0x(log.address));
   for (const Hash& topic : log.topics) words += fmt::format("  topic {}\n", to_hex0x(topic));
-  return words + fmt::format("  data {}\n", to_hex0x(log.data));
+  words += fmt::format("  data {}\n", to_hex0x(log.data));
+  for (const abi::Declaration& event : kEvents) words += decode_event(event, log, suite).value_or("");
+  return words;
 }
 
 std::string describe_fact(const ProvenTransaction& fact, const Proven& proven) {
@@ -83,7 +130,7 @@ std::string describe_fact(const ProvenTransaction& fact, const Proven& proven) {
   words += fact.receipt->succeeded ? fmt::format("It succeeded and emitted {} event(s).\n", logs.size())
                                    : "It failed: no value was transferred, and its changes were reverted.\n";
   for (std::size_t place = 0; place < logs.size(); ++place)
-    if (!fact.log || place == *fact.log) words += describe_fact(logs[place], place);
+    if (!fact.log || place == *fact.log) words += describe_log(logs[place], place, proven.config.suite);
   return words;
 }
 
