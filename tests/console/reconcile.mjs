@@ -37,7 +37,8 @@ async function useReconciliation(page, { url, web3, folder }) {
   await type(page, 'Token decimals', '2');
   await type(page, 'Token address', bank.target);
   await press(page, 'Reconcile');
-  await see(page, 'Differences: 2');
+  for (const text of ['Differences: 2', 'The currency was not checked', 'Completeness was not checked']) await see(page.locator('[data-verdict]'), text);
+  await type(page, 'Token currency', 'EUR');
 
   await choose(page, 'Compare with', 'payments');
   await choose(page, 'Key 1 in the file', 'Invoice');
@@ -62,7 +63,7 @@ async function useReconciliation(page, { url, web3, folder }) {
   assert.equal(await differences.getByRole('link').getAttribute('href'), `#/group0/transaction/${hash}`);
   await look(page, 'reconcile');
   assert.match(String(await download(page, 'Download CSV')), /only_in_file.*发票/);
-  saved('rules.ini', await download(page, 'Download rules'));
+  assert.match(readFileSync(saved('rules.ini', await download(page, 'Download rules')), 'utf8'), /currency = EUR/);
   assert.equal(JSON.parse(await shell('hanse reconcile rules.ini bank.csv -o json || test $? = 3')).differences, 2);
   await page.getByLabel('Business file').setInputFiles(saved('report.xlsx', await download(page, 'Download XLSX')));
   await see(page, 'report.xlsx · Rows');

@@ -1,7 +1,7 @@
 <!-- SPDX-License-Identifier: Apache-2.0 -->
 <!-- Copyright the Hanse authors -->
 <script setup lang="ts">
-import { reactive, shallowRef } from 'vue';
+import { reactive, shallowRef, watch } from 'vue';
 import { call } from '../api/client';
 import { useAction } from '../api/query';
 import ChoiceField from '../components/ChoiceField.vue';
@@ -9,11 +9,10 @@ import DataTable from '../components/DataTable.vue';
 import ErrorNote from '../components/ErrorNote.vue';
 import FileField from '../components/FileField.vue';
 import TextField from '../components/TextField.vue';
-import { readBytes } from '../text/files';
 import { count, cut, visible } from '../text/format';
 import { t } from '../text/language';
 import { NButton } from '../ui';
-import { section, type Preview, type Upload } from './types';
+import { readFiles, section, type Preview, type Upload } from './types';
 
 const ENCODINGS = [
   'utf-8',
@@ -28,24 +27,28 @@ const ENCODINGS = [
   'shift_jis',
   'euc-kr',
 ];
-const HEX = Array.from({ length: 256 }, (_, byte) => byte.toString(16).padStart(2, '0'));
+// A rules file has its own options for reading, so a preview without them could mislead.
+const props = defineProps<{ hasPreview: boolean }>();
 const upload = defineModel<Upload>();
-const chosen = shallowRef<File>(),
+const chosen = shallowRef<File[]>(),
   action = useAction();
 const options = reactive({ encoding: '', separator: '', sheet: '', header_row: '' });
 const automatic = (): string => t('Automatic', '自动');
 
-const open = (file: File): Promise<void> =>
+const open = (given: File[]): Promise<void> =>
   action.run(async () => {
-    chosen.value = file;
+    chosen.value = given;
     upload.value = undefined;
-    const given = { name: file.name, file: Array.from(await readBytes(file), byte => HEX[byte]).join('') };
-    upload.value = {
-      ...given,
-      rules: section('file', options),
-      preview: await call<Preview>('reconcile-preview', { ...given, ...options }),
-    };
+    const files = await readFiles(given),
+      [[name, file]] = files,
+      rules = section('file', options);
+    const preview = props.hasPreview ? await call<Preview>('reconcile-preview', { name, file, ...options }) : undefined;
+    upload.value = { files, rules, preview };
   });
+watch(
+  () => props.hasPreview,
+  () => chosen.value && open(chosen.value),
+);
 </script>
 
 <template>
@@ -54,25 +57,30 @@ const open = (file: File): Promise<void> =>
     <p class="faint">
       {{
         t(
-          'A bank statement, CSV, a workbook or JSON Lines, up to 4 MiB. The node does not keep the file.',
-          '支持银行对账单、CSV、工作簿和 JSON Lines，最大 4 MiB。节点不会保留文件。',
+          'Bank statements, CSV, workbooks or JSON Lines: one file or several, up to 4 MiB in total. The node does not keep them.',
+          '支持银行对账单、CSV、工作簿和 JSON Lines，可选多个文件，合计最大 4 MiB。节点不会保留文件。',
         )
       }}
     </p>
-    <FileField :label="t('Business file', '业务文件')" :open="open" />
-    <form v-if="chosen" class="row fields" @submit.prevent="open(chosen)">
+    <FileField :label="t('Business file', '业务文件')" :open-all="open" />
+    <form v-if="chosen && hasPreview" class="row fields" @submit.prevent="open(chosen)">
       <ChoiceField
         v-model="options.encoding"
         :label="t('Encoding', '编码')"
         :choices="[['', automatic()], ...ENCODINGS]" />
       <TextField v-model="options.separator" :label="t('Separator', '分隔符')" :hint="automatic()" />
-      <TextField v-model="options.sheet" :label="t('Sheet', '工作表')" :hint="upload?.preview.sheets.join(', ')" />
+      <TextField v-model="options.sheet" :label="t('Sheet', '工作表')" :hint="upload?.preview?.sheets.join(', ')" />
       <TextField v-model="options.header_row" :label="t('Header row', '表头行号')" :hint="automatic()" />
       <NButton attr-type="submit" :disabled="action.isBusy">{{ t('Apply', '应用') }}</NButton>
     </form>
     <ErrorNote :error="action.error" />
-    <template v-if="upload">
-      <p>{{ visible(upload.name) }} · {{ t('Rows:', '行数：') }} {{ count(upload.preview.row_count) }}</p>
+    <p v-for="([name], i) in upload?.files" :key="i" class="wraps">
+      {{ visible(name) }}
+      <template v-if="!i && upload?.preview"
+        >· {{ t('Rows:', '行数：') }} {{ count(upload.preview.row_count) }}</template
+      >
+    </p>
+    <template v-if="hasPreview && upload?.preview">
       <DataTable
         :label="t('Preview', '预览')"
         :count="upload.preview.rows.length"

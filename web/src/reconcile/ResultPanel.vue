@@ -8,45 +8,24 @@ import ChoiceField from '../components/ChoiceField.vue';
 import DataTable from '../components/DataTable.vue';
 import PartTurner from '../components/PartTurner.vue';
 import { download } from '../text/files';
-import { count, short, visible } from '../text/format';
+import { short, visible } from '../text/format';
 import { t } from '../text/language';
 import { NButton } from '../ui';
-import type { Reconciliation } from './types';
+import BridgeTables from './BridgeTables.vue';
+import ResultVerdict from './ResultVerdict.vue';
+import { className, type Reconciliation } from './types';
 
 const PAGE_SIZE = 25;
-const CLASSES: Record<string, string> = {
-  different: '不一致',
-  only_in_file: '仅文件中有',
-  only_on_chain: '仅链上有',
-  duplicate: '重复',
-  ambiguous: '无法唯一匹配',
-  damaged: '编号损坏',
-  unreadable: '无法解析',
-  wrong_total: '合计错误',
-  within_tolerance: '容差内一致',
-  matched: '一致',
-  excluded: '已排除',
-  not_data: '非数据行',
-};
 const props = defineProps<{ result: Reconciliation }>();
 const shownClass = ref(''),
   first = ref(0);
-const className = (name: string): string => t(name.replaceAll('_', ' '), CLASSES[name] ?? name);
 const total = computed(() => props.result.summary.differences);
-const classes = computed(() => props.result.summary.classes.filter(one => one.file.rows || one.chain.rows));
 const choices = computed(() =>
   [...new Set(props.result.differences.map(line => line.class))].map(name => [name, className(name)]),
 );
 const lines = computed(() =>
   props.result.differences.filter(line => !shownClass.value || line.class === shownClass.value),
 );
-const totalHeads = computed(() => [
-  t('Class', '类别'),
-  t('File rows', '文件行数'),
-  t('File sum', '文件合计'),
-  t('Chain rows', '链上行数'),
-  t('Chain sum', '链上合计'),
-]);
 const lineHeads = computed(() => [
   t('Class', '类别'),
   t('File row', '文件行号'),
@@ -76,20 +55,8 @@ const save = (format: string, base64: string): void =>
 <template>
   <section class="panel">
     <h2>{{ t('Result', '对账结果') }}</h2>
-    <p class="note" :class="total || result.summary.doubts ? 'bad' : 'good'" role="status">
-      {{ t('Differences:', '差异数：') }} {{ count(total) }}
-      <template v-if="result.summary.doubts">{{ t('(in doubt; see the notes)', '（结果存疑，请查看说明）') }}</template>
-    </p>
-    <p v-for="note in result.summary.notes" :key="note" class="note" lang="en">{{ visible(note) }}</p>
-    <DataTable :label="t('Totals', '合计')" :count="classes.length" :heads="totalHeads">
-      <tr v-for="one in classes" :key="one.class">
-        <td>{{ className(one.class) }}</td>
-        <td>{{ count(one.file.rows) }}</td>
-        <td>{{ one.file.sum }}</td>
-        <td>{{ count(one.chain.rows) }}</td>
-        <td>{{ one.chain.sum }}</td>
-      </tr>
-    </DataTable>
+    <ResultVerdict :result="result" />
+    <BridgeTables v-if="result.summary.bridge" :summary="result.summary" />
     <div class="row">
       <NButton v-for="(content, format) in result.reports" :key="format" @click="save(format, content)">
         {{ t('Download', '下载') }} {{ format.toUpperCase() }}
