@@ -127,6 +127,7 @@ decimals = 2
   async function expectVerdict(tone, ...texts) {
     await press(page, 'Reconcile');
     const verdict = page.locator('[data-verdict]');
+    await verdict.waitFor();
     for (const text of texts) await see(verdict, text);
     assert.equal(await verdict.getAttribute('class'), `note stack ${tone}`, await verdict.innerText());
   }
@@ -146,10 +147,16 @@ decimals = 2
   await upload('Business file', [statement(2, 'EUR', 0, 500), statement(4, 'EUR', 70, 65)]);
   await see(page, 'day 4.sta');
   await expectVerdict('error', 'Differences: 0', /^\s*In doubt/);
-  await look(page, 'reconcile-doubt');
   await upload('Business file', [statement(1, 'EUR', 0, 0), statement(2, 'EUR', 0, 500)]);
   await see(page, 'day 1.sta');
-  await expectVerdict('good', 'Differences: 0');
+  await expectVerdict('good', /^\s*Differences: 0\s*$/);
+  assert.doesNotMatch(await page.locator('[data-verdict]').innerText(), /not checked/);
+  assert.match(await page.getByRole('group', { name: 'Bridge' }).innerText(), /Opening balance\s+0[^]*matched\s+1\s+500\s+1\s+500[^]*Closing balance\s+500/);
+  await see(page.getByRole('group', { name: 'Accounts' }), 'DE02120300000000202051');
+  await type(page, 'Or paste the rules', `${rules}currency = EUR\n[balance]\ntoken = ${address}\noffset = 1\n[accepted]\n0123 = known`);
+  await expectVerdict('error');
+  await see(page.locator('[data-balance] .bad'), '-1');
+  await look(page, 'reconcile-bridge');
 
   await type(page, 'Or paste the rules', `${rules}sign = both\n`);
   await press(page, 'Reconcile');

@@ -63,7 +63,7 @@ defineProps<{ summary: Reconciliation['summary'] }>();
     <dd>{{ summary.balance.chain }}</dd>
     <dt>{{ t('Offset', '固定差额') }}</dt>
     <dd>{{ summary.balance.offset }}</dd>
-    <dt>{{ t('Open items', '未达账项') }}</dt>
+    <dt>{{ t('Open and accepted rows', '未达及已认可项') }}</dt>
     <dd>{{ summary.balance.open_items }}</dd>
     <dt>{{ t('Unexplained', '未解释差额') }}</dt>
     <dd :class="{ bad: Number(summary.balance.unexplained) !== 0 }">

@@ -56,7 +56,7 @@ const save = (format: string, base64: string): void =>
   <section class="panel">
     <h2>{{ t('Result', '对账结果') }}</h2>
     <ResultVerdict :result="result" />
-    <BridgeTables v-if="result.summary.bridge" :summary="result.summary" />
+    <BridgeTables :summary="result.summary" />
     <div class="row">
       <NButton v-for="(content, format) in result.reports" :key="format" @click="save(format, content)">
         {{ t('Download', '下载') }} {{ format.toUpperCase() }}
