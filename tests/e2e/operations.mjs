@@ -11,6 +11,7 @@ import { join } from 'node:path';
 import { allLogs, callWith, kAccessDenied, writePolicy } from './harness/access.mjs';
 import { finishConfidentialPayments, startConfidentialPayments } from './operations/confidential-payments.mjs';
 import { deployLibraryContract, useLibraryContract } from './operations/library-contract.mjs';
+import { reconcilePayments } from './operations/reconciliation.mjs';
 import { calldata, counters } from './wasm/counters.mjs';
 const { accept, accounts, assert, ethers, freePorts, get, hanse, option, rpc, transfer, until } = await import('./harness/chain.mjs');
 
@@ -28,16 +29,21 @@ const ready = (chain, ...nodes) => until(`nodes ${nodes} are ready`, 30_000, asy
 
 let nonce = 0;
 const wasmCounters = [], acceptedByNode0 = [];
+const payee = { address: ethers.getAddress(`0x${'7a'.repeat(20)}`), hashes: [] };
 
 // The first two transactions deploy a Stylus and a Liquid counter. After that, calls to them alternate with transfers.
-function nextTransaction() {
+async function nextTransaction() {
   const sign = fields => accounts[0].signTransaction({ type: 2, chainId: 20200, nonce, gasLimit: 1_000_000, ...fields });
   if (nonce < counters.length) {
     wasmCounters.push({ to: ethers.getCreateAddress({ from: accounts[0].address, nonce }), total: 0 });
     return sign({ data: counters[nonce].deployment(0) });
   }
   const counter = wasmCounters[nonce % 3];
-  if (!counter) return transfer(accounts[0], nonce, accounts[9].address);
+  if (!counter) {
+    const raw = await transfer(accounts[0], nonce, payee.address);
+    payee.hashes.push(ethers.keccak256(raw));
+    return raw;
+  }
   counter.total++;
   return sign({ to: counter.to, data: calldata('add', 1) });
 }
@@ -300,6 +306,7 @@ await accept('operations', { room: 4 }, async chain => {
   await checkWasmCounters(chain);
   await finishConfidentialPayments(chain, payments);
   useLibraryContract(chain);
+  reconcilePayments(chain, payee);
   await twoProcesses(chain);
   assert((await callWith(chain.web3(0), {}, 'txpool_inspect')).json.error?.code === kAccessDenied, 'node 0 has lost its policy');
   checkAuditLog(chain);

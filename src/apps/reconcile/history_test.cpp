@@ -38,27 +38,6 @@ enum class Verdict : std::uint8_t { clean, not_clean, either };
 
 constexpr std::int64_t kChainOpening = 1'000'000;
 
-// Adds balances to TestLedger.
-struct BalanceLedger final : Ledger {
-  TestLedger rows;
-  std::int64_t opening = kChainOpening;
-
-  LedgerDescription description() const override { return rows.description(); }
-  std::vector<exporter::TablePtr> tables() const override { return rows.tables(); }
-  Result<BlockRange> find_blocks(const exporter::TablePtr& table, const Period& period) override {
-    return rows.find_blocks(table, period);
-  }
-  Result<void> scan(const exporter::TablePtr& table, BlockRange blocks, const exporter::RowVisitor& visit) override {
-    return rows.scan(table, blocks, visit);
-  }
-  Result<std::optional<int>> token_decimals(const std::string& /*token*/, std::int64_t /*block*/) override { return 2; }
-  Result<std::string> balance(const BalanceQuery& /*query*/, std::int64_t block) override {
-    std::int64_t cents = opening;
-    for (const TestPayment& payment : rows.payments | std::views::take(block + 1)) cents += std::stoll(payment.cents);
-    return std::to_string(cents);
-  }
-};
-
 // What happened at the bank and on the chain, what the files say, and the verdict that follows.
 struct History {
   Prng random;
@@ -330,12 +309,13 @@ class Histories : public testing::Test {
     history.generate();
     if (history.change >= Change::drop_statement && !history.change_files()) return;
     if (history.change > Change::reorder && history.change < Change::chain_hides && !history.change_chain()) return;
-    BalanceLedger ledger;
-    if (history.change == Change::chain_hides) ledger.opening += 1;
+    TestLedger ledger;
+    ledger.decimals = 2;
+    ledger.opening = kChainOpening + (history.change == Change::chain_hides ? 1 : 0);
     transcript_ = fmt::format("seed {}; the chain opens with {} cents\n", seed, ledger.opening);
     std::ranges::stable_sort(history.chain, {}, &Entry::day);
     for (const Entry& entry : history.chain) {
-      ledger.rows.payments.push_back(
+      ledger.payments.push_back(
           {entry.reference, std::to_string(entry.cents), iso_date(entry.day) + "T12:00:00Z"});
       transcript_ += fmt::format("chain: {} {} {}\n", iso_date(entry.day), entry.reference, decimal(entry.cents));
     }

@@ -32,6 +32,7 @@ class TestLedger final : public Ledger {
   std::string genesis = "0x01";
   bool is_channel = false;
   std::optional<int> decimals;  // of every token
+  std::int64_t opening = 0;     // the balance before the first payment, in cents
 
   LedgerDescription description() const override { return {"test", genesis}; }
 
@@ -48,9 +49,8 @@ class TestLedger final : public Ledger {
 
   Result<std::optional<int>> token_decimals(const std::string&, std::int64_t) override { return decimals; }
 
-  // The balance is the sum of all payments.
   Result<std::string> balance(const BalanceQuery&, std::int64_t block) override {
-    std::int64_t cents = 0;
+    std::int64_t cents = opening;
     for (const TestPayment& payment : std::span(payments).first(static_cast<std::size_t>(block + 1)))
       cents += std::stoll(payment.cents);
     return std::to_string(cents);
