@@ -15,6 +15,7 @@
 #include "access/rpc/version.hpp"
 #include "base/text_encoding.hpp"
 #include "cli/parser/command_errors.hpp"
+#include "cli/parser/risks.hpp"
 #include "cli/shell/address_options.hpp"
 #include "codec/json_writer.hpp"
 
@@ -211,6 +212,7 @@ int Commands::run(int argc, const char* const* argv) {
   const auto answer = chosen_(format);
   if (!answer) {
     report("error", answer.error(), format);
+    print(stderr, command_accepting(answer.error().text, typed));
     return kFailed;
   }
   const bool is_terminal = ::isatty(STDOUT_FILENO) == 1;

@@ -38,7 +38,7 @@ const stopsByForce = () => withChain({ nodes: 2, args: ['--console', 'admin', '-
   await press(dialog, 'Stop');
   await see(dialog, 'would lose its quorum');
   await dialog.getByLabel('Force').check();
-  assert.match(await shownFor(dialog), /^hanse group stop .* trade --force$/);
+  assert.match(await shownFor(dialog), /^hanse group stop .* trade --accept outage$/);
   await press(dialog, 'Stop');
   await see(page.locator('[data-group=trade]'), 'stopped');
   assert.equal(await page.getByRole('button', { name: 'Stop: group0' }).count(), 0, 'the last group that runs cannot be stopped');

@@ -247,7 +247,7 @@ async function earlierRelease() {
   await refused(/upgrade it/, group('stop', folder(3), 'both'));
   await group('join', folder(0), genesis);
   await holds(3, 'both', await deploy(0, 'both'));
-  await group('stop', folder(0), 'both', '--force');
+  await group('stop', folder(0), 'both', '--accept=outage');
   await group('start', folder(0), 'both');
   await holds(0, 'both', await deploy(3, 'both'));
   await group('new', chain.dir, 'without', '--node', 'node0,node1,node2');

@@ -165,10 +165,10 @@ async function disasters(chain) {
   }
   for (const one of [primary, standby]) spawn(hanse, ['node', 'run', '--dir', one.folder], { stdio: 'ignore' });
   for (const one of [primary, standby]) await says(one, /etcd has lost its data/);
-  assert(/stop both the primary and the standby/.test(said('site', 'promote', primary.folder, '--votes')), 'a running pair was promoted');
+  assert(/stop both the primary and the standby/.test(said('site', 'promote', primary.folder, '--accept=double-vote')), 'a running pair was promoted');
   await chain.jsonLater('chain', 'stop', site.node.folder);
-  assert(/was the primary more recently/.test(said('site', 'promote', standby.folder, '--votes')), 'the process with less was promoted');
-  chain.run('site', 'promote', primary.folder, '--votes');
+  assert(/was the primary more recently/.test(said('site', 'promote', standby.folder, '--accept=double-vote')), 'the process with less was promoted');
+  chain.run('site', 'promote', primary.folder, '--accept=double-vote');
   await chain.jsonLater('chain', 'start', chain.dir);
   await inStep(site);
   await goesOn();
@@ -194,7 +194,7 @@ async function mistakes(chain) {
     assert((await inStep(site))[0] === one, `${one.name} does not lead`);
     await pay();
   };
-  assert(/cannot promote: .* is empty/.test(promote(standby0, '--votes')), 'an empty store was promoted');
+  assert(/cannot promote: .* is empty/.test(promote(standby0, '--accept=double-vote')), 'an empty store was promoted');
   await leadsAfterStart(node);
   assert(/only be changed while both processes are stopped/.test(said('group', 'stop', chain.dir, 'group0')), 'a pair stopped a group');
   chain.run('backup', node.folder, aside('backup'));
@@ -215,12 +215,12 @@ async function mistakes(chain) {
   for (const one of [node, standby0]) await says(one, /not the primary/);
   await stop();
   assert(/could never resume voting/.test(promote(standby0)), 'the only sealer was silenced');
-  assert(/was the primary more recently/.test(promote(node, '--votes')), 'a backup was promoted over a newer store');
+  assert(/was the primary more recently/.test(promote(node, '--accept=double-vote')), 'a backup was promoted over a newer store');
   renameSync(standby0.folder, aside('away'));
-  chain.run('site', 'promote', node.folder, '--votes');   // the wrong one, put right; its file comes back as from another machine
+  chain.run('site', 'promote', node.folder, '--accept=double-vote');   // the wrong one, put right; its file comes back as from another machine
   renameSync(aside('away'), standby0.folder);
   const leftover = readFileSync(join(node.folder, 'promote'));
-  chain.run('site', 'promote', standby0.folder, '--votes');
+  chain.run('site', 'promote', standby0.folder, '--accept=double-vote');
   await leadsAfterStart(standby0);
   assert(/no problems found/.test(said('doctor', node.folder)), said('doctor', node.folder));
   const [{ block_number: last }] = chain.json('backup', node.folder, aside('second')).groups;
@@ -244,7 +244,7 @@ async function mistakes(chain) {
   for (const one of [standby0, node]) spawn(hanse, ['node', 'run', '--dir', one.folder], { stdio: 'ignore' });
   await says(node, /has seen newer data/);
   await stop();
-  chain.run('site', 'promote', standby0.folder, '--votes');
+  chain.run('site', 'promote', standby0.folder, '--accept=double-vote');
   wipe(node);
   await chain.jsonLater('chain', 'start', standby0.folder);   // An empty node that started first would cancel the promotion.
   await until('the promoted standby leads', 60_000, () => metric(standby0, 'hanse_failover_primary'));
@@ -296,8 +296,8 @@ async function restoredEtcd(chain) {
     await stop();
   }
   editFile(join(later.folder, 'config.ini'), text => text.replace(/\[failover\][^[]*/, ''));
-  chain.run('site', 'promote', later.folder, '--votes');
-  assert(/was the primary more recently/.test(said('site', 'promote', stale.folder, '--votes')), 'the partner of a process that runs alone was promoted');
+  chain.run('site', 'promote', later.folder, '--accept=double-vote');
+  assert(/was the primary more recently/.test(said('site', 'promote', stale.folder, '--accept=double-vote')), 'the partner of a process that runs alone was promoted');
   await chain.jsonLater('chain', 'start', later.folder);
   const [{ block_number: last }] = chain.json('backup', site.node.folder, join(chain.dir, '../backup')).groups;
   assert(last >= Number(client.receipts.at(-1).blockNumber), 'blocks are lost, or the old store was backed up');

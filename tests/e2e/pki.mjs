@@ -193,8 +193,8 @@ async function privateGroup() {
   await until('the old CA can be dropped', 30_000, () => run('certificate distrust a b-ca'));
   await hasPeers('b', 'trade', 1);
 
-  await kill('org distrust a b --force', 'kill', 1);
-  run('org distrust a b --force');
+  await kill('org distrust a b --accept outage', 'kill', 1);
+  run('org distrust a b --accept outage');
   await hasPeers('b', 'trade', 0);
   assert.equal(read('a/node0/standby0/conf/ca.crt'), read('a/node0/conf/ca.crt'));
 }

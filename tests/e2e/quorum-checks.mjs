@@ -9,7 +9,7 @@ import { attempt } from './harness/commands.mjs';
 
 function expectRejection(...args) {
   const { status, stderr } = attempt(...args);
-  assert(status === 1 && /group0 would lose its quorum.*--force/.test(stderr), `hanse ${args.join(' ')}: ${status} ${stderr}`);
+  assert(status === 1 && /group0 would lose its quorum.*--accept outage/.test(stderr), `hanse ${args.join(' ')}: ${status} ${stderr}`);
 }
 
 await accept('quorum checks', { funded: false }, async chain => {
@@ -50,5 +50,5 @@ await accept('quorum checks', { funded: false }, async chain => {
   await agree();
   expectRejection('proposal', 'vote', dir(2), id);
   expectRejection('proposal', 'new', dir(2), 'node', self, '0');
-  assert(chain.json('proposal', 'vote', dir(2), id, '--force').status === 'passed', '--force does not cast the vote');
+  assert(chain.json('proposal', 'vote', dir(2), id, '--accept=outage').status === 'passed', '--accept outage does not cast the vote');
 });

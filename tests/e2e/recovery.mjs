@@ -195,7 +195,7 @@ async function allOrderersRestore(operator) {
   for (const i of everyone) {
     rmSync(join(operator.node(i), 'fabric'), { recursive: true });
     mkdirSync(join(operator.node(i), 'fabric/orderer/mychannel'), { recursive: true });
-    assert.equal(operator.restore(i, '--votes').channels.length, 2);
+    assert.equal(operator.restore(i, '--accept=rollback').channels.length, 2);
   }
   await operator.continues();
   await updateChannel(everyone.length);

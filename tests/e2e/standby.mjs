@@ -40,7 +40,7 @@ async function onlyTheStandbyRuns(site) {
   withoutFailover(node, () => {
     expectOutput(1, /both processes could act as primary/, 'node', 'run', '--dir', site.standby);
     expectOutput(1, /may have newer blocks/, ...site.removeStandby);
-    expectOutput(1, /was the primary more recently/, 'site', 'promote', node, '--votes');
+    expectOutput(1, /was the primary more recently/, 'site', 'promote', node, '--accept=double-vote');
   });
 }
 
@@ -51,10 +51,10 @@ function standbyLosesOneGroup({ chain, node, standby }) {
   rmSync(join(standby, 'groups/trade/data'), { recursive: true });
   expectOutput(1, /standby0\/groups\/trade\/data is missing.*\n.*do not restore a backup/, 'doctor', node);
   expectOutput(1, /nothing was restored/, 'restore', backup, node);
-  expectOutput(1, /neither can be promoted/, 'site', 'promote', node, '--votes');
+  expectOutput(1, /neither can be promoted/, 'site', 'promote', node, '--accept=double-vote');
   for (const group of ['group0', 'trade'])
     for (const name of ['data', 'data.initialised', 'data.config']) rmSync(join(standby, 'groups', group, name), { recursive: true, force: true });
-  chain.run('site', 'promote', node, '--votes');
+  chain.run('site', 'promote', node, '--accept=double-vote');
 }
 
 async function groups(site) {
@@ -290,12 +290,12 @@ async function rolledBack(site) {
   await Promise.all([node, standby].map(folder => new Process(folder).stop('SIGKILL')));
   rmSync(groups, { recursive: true });
   renameSync(snapshot, groups);
-  expectOutput(1, /standby0 .* has newer data/, 'site', 'promote', node, '--votes');
+  expectOutput(1, /standby0 .* has newer data/, 'site', 'promote', node, '--accept=double-vote');
 
   spawn('setpriv', ['--pdeathsig', 'KILL', hanse, 'node', 'run', '--dir', node], { stdio: 'ignore' }).unref();
   await until('a service objects', 60_000, async () => /(rpc|gateway)0 has seen newer data/.test((await page(primary, 'problems')).text));
   await new Process(node).stop();
-  chain.run('site', 'promote', node, '--accept-data-loss', '--votes');
+  chain.run('site', 'promote', node, '--accept=data-loss', '--accept=double-vote');
   chain.run('chain', 'start', node);
   await site.ready();
   await chain.agree(60_000); // The node fetches the discarded blocks from its peer, and may be ready shortly before that.

@@ -23,7 +23,7 @@ namespace hanse::fabric {
 namespace {
 
 constexpr auto kSettleTime = std::chrono::seconds(3);  // for orderers that have just started to connect
-constexpr const char* kForceHint = "use --force to send the update anyway";
+constexpr const char* kForceHint = "to send the update anyway, add --accept outage";
 
 // The addresses of the next configuration's consenters, by their state.
 struct ConsenterSurvey {
@@ -73,7 +73,7 @@ ConsenterSurvey survey_consenters(LocalNetwork& network, const LocalNode& from, 
   return survey;
 }
 
-// What `hanse channel update` checks against the running orderers before it sends an update, unless --force is given.
+// What `hanse channel update` checks against the running orderers before it sends an update, without --accept outage.
 // A channel without a quorum cannot order the update that would repair it.
 //
 // Fails with Code::refused if the consenters that vote would not be a quorum of `next`, if `next` rejects the identity

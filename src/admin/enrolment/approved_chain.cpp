@@ -50,7 +50,7 @@ Result<Invitation> merge_chains(Invitation current, const Invitation& next) {
     } else if (same->to_text() != genesis.to_text()) {
       return fail(Code::wrong_genesis,
                   "the nodes are already approved for a different genesis of group {} ({}). To keep that chain, omit "
-                  "--create and --join. To replace it before any node has started, add --force",
+                  "--create and --join. To replace it before any node has started, add --accept overwrite",
                   id, spoken_digest(*same));
     }
   }

@@ -68,7 +68,7 @@ Result<void> check_members_upgraded(const net::ServerUrl& url, const std::string
     return fail(
         Code::refused,
         "older versions halt at the block that proposes {}. Upgrade and start all members of group {} first, or "
-        "use --force:{}",
+        "add --accept outage. These are not ready:{}",
         key, group, lines);
   }
   return {};

@@ -7,7 +7,6 @@
 #include <nlohmann/json.hpp>
 
 #include "admin/governance/sync_status.hpp"
-#include "admin/process/quorum_check.hpp"
 #include "base/hex.hpp"
 
 namespace hanse::admin {
@@ -38,10 +37,10 @@ Result<void> check_history_kept(const net::ServerUrl& url, const std::string& gr
       oldest_blocks[*id] = node.value("archivedBlockNumber", BlockNumber{0});
   const auto risk = history_at_risk(member_ids(members), leaving, oldest_blocks);
   if (!risk) return {};
-  return reject_risks(
-      {fmt::format("group {} could lose its history: {}. Start or add a member that has all blocks, or "
-                   "run `hanse archive restore` on one",
-                   group, *risk)});
+  return fail(Code::refused,
+              "group {} could lose its history: {}. Start or add a member that has all blocks, or run `hanse archive "
+              "restore` on one. Nothing was changed; to proceed anyway, add --accept data-loss",
+              group, *risk);
 }
 
 }  // namespace hanse::admin

@@ -129,7 +129,8 @@ Result<MembershipResult> apply_step(const MembershipRequest& options, const std:
   const auto seats = TRY(seats_of(options, nodes, subject, step));
   for (const GroupSeat& seat : seats) {  // check all groups before changing any
     TRY(check_keeps_quorum(options, seat, sealers_after(seat, step, options.weight)));
-    if (step == Step::leave && !options.force) TRY(check_history_kept(seat.url, seat.group, seat.members, {seat.id}));
+    if (step == Step::leave && !options.may_lose_history)
+      TRY(check_history_kept(seat.url, seat.group, seat.members, {seat.id}));
   }
   MembershipResult result{.node = subject.name, .step = step};
   for (const GroupSeat& seat : seats) {

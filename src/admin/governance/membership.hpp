@@ -20,6 +20,7 @@ struct MembershipRequest {
   std::string accounts = client::default_account_folder();
   Weight weight = 1;
   bool force = false;  // skips the quorum checks, and promotes a node that has not caught up
+  bool may_lose_history = false;
 
   // These apply to a new node.
   bool seals = false;

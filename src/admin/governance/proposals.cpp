@@ -79,13 +79,15 @@ Result<std::vector<KeyPair>> signing_keys(const GovernedGroup& group, const Prop
 }
 
 // Fails with Code::refused if the votes of `keys` would pass the proposal and cost the group its quorum or history.
-Result<void> check_deciding_vote(const GovernedGroup& group, const precompiled::CommitteeProposal& proposal,
-                                 std::span<const KeyPair> keys) {
+Result<void> check_deciding_vote(const ProposalRequest& request, const GovernedGroup& group,
+                                 const precompiled::CommitteeProposal& proposal, std::span<const KeyPair> keys) {
+  if (request.force && request.may_lose_history) return {};
   std::vector<Address> voters;
   for (const KeyPair& key : keys) voters.push_back(address_of(key.suite, key.public_key));
   if (!would_pass(proposal, group.committee, voters)) return {};
   const auto forecast = TRY(forecast_members(group, proposal.changes()));
-  if (forecast.after) TRY(check_quorum(group.id, forecast.after->sealers, *forecast.after));
+  if (forecast.after && !request.force) TRY(check_quorum(group.id, forecast.after->sealers, *forecast.after));
+  if (request.may_lose_history) return {};
   std::set<NodeId> leaving;
   for (const ProposedChange& change : proposal.changes())
     if (const auto node = fixed_from_hex<NodeId::kSize>(change.name); node && change.type == ProposalType::node_removal)
@@ -163,12 +165,10 @@ Result<ProposalReport> proposal_new(const ProposalRequest& request) {
   const auto keys = TRY(signing_keys(group, request));
   // Proposing casts one vote, even if the keys of other governors are in this directory.
   const auto proposer = std::span(keys).first(1);
-  if (!request.force) {
-    TRY(check_members_upgraded(group.url, group.id, changes));
-    const auto open = TRY(find_open(*group.client, group.committee, changes));
-    const precompiled::CommitteeProposal fresh{.change = changes.front(), .more = {changes.begin() + 1, changes.end()}};
-    TRY(check_deciding_vote(group, open ? open->proposal : fresh, proposer));
-  }
+  if (!request.force) TRY(check_members_upgraded(group.url, group.id, changes));
+  const auto open = TRY(find_open(*group.client, group.committee, changes));
+  const precompiled::CommitteeProposal fresh{.change = changes.front(), .more = {changes.begin() + 1, changes.end()}};
+  TRY(check_deciding_vote(request, group, open ? open->proposal : fresh, proposer));
   const auto warning = TRY(check_execution_rules(*group.client, changes));
   const auto made = TRY(propose(*group.client, group.committee, proposer, {changes, request.voting_blocks}));
   auto report = report_proposal(group, made, ProposalDetail::effect);
@@ -182,7 +182,7 @@ Result<ProposalReport> proposal_vote(const ProposalRequest& request) {
   const auto before = TRY(ask_proposal(*group.client, group.committee, request.id));
   if (before.proposal.status != ProposalStatus::open)
     return fail(Code::refused, "proposal {} is {}", request.id, text_of(before.proposal.status));
-  if (!request.force && !request.disagrees) TRY(check_deciding_vote(group, before.proposal, keys));
+  if (!request.disagrees) TRY(check_deciding_vote(request, group, before.proposal, keys));
   const auto warning = TRY(check_execution_rules(*group.client, before.proposal.changes()));
   const auto after = vote(*group.client, group.committee, keys, {request.id, !request.disagrees});
   auto report = after ? report_proposal(group, *after, ProposalDetail::state) : pass(after);

@@ -162,8 +162,8 @@ Result<void> Authority::check_key_not_revoked(const std::string& certificate) co
     if (x509::certify_same_key(issued, certificate) && has_revoked(issued))
       return fail(Code::refused,
                   "the request reuses the key of revoked certificate {}. Ask for a request with a new key: a node "
-                  "generates one after installing crl.pem, and a client does so in an empty directory. Use --force "
-                  "only if the key is not compromised",
+                  "generates one after installing crl.pem, and a client does so in an empty directory. Only if "
+                  "the key is not compromised, add --accept revoked-key",
                   entry.path().string());
   }
   return {};

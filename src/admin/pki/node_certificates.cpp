@@ -150,7 +150,7 @@ Result<void> plan_install_certificate(const std::string& file, const std::string
   if (!force && certificate->valid_from_s > wall_clock_ms() / 1000)
     return fail(Code::bad_certificate,
                 "{} is not valid before {}, so peers would reject the node. Compare the clocks of this machine and the "
-                "CA's, and request another certificate; or add --force",
+                "CA's, and request another certificate; or add --accept outage",
                 file, utc_text(certificate->valid_from_s * 1000));
   change.write(nodes.front().gateway.cert_file, pem, kPublicMode);
   report.done.push_back(fmt::format("{}: installed a certificate from {}, valid until {}", nodes.front().name,

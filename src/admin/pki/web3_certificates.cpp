@@ -33,7 +33,7 @@ bool is_web3_certificate_of(const Authority& authority, const x509::Certificate&
 Result<void> check_may_replace(const std::string& file, const Authority& authority) {
   const auto present = x509::load_certificate(file);
   if (!present || is_web3_certificate_of(authority, *present)) return {};
-  return fail(Code::refused, "{} was not issued by this command with CA {}; add --force to replace it", file,
+  return fail(Code::refused, "{} was not issued by this command with CA {}; add --accept overwrite to replace it", file,
               authority.name());
 }
 

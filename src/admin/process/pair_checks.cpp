@@ -35,7 +35,8 @@ Result<void> check_runs_alone(const LocalNode& home) {
   if (may_lead && !later_leader(home.folder)) return {};
   return fail(Code::refused,
               "{0} has no [failover] section, but its standby may have newer blocks. Restore the section in config.ini "
-              "or, if this node was the last primary, stop both processes and run `hanse site promote {0} --votes`",
+              "or, if this node was the last primary, stop both processes and run `hanse site promote {0} --accept "
+              "double-vote`",
               home.folder);
 }
 

@@ -2,7 +2,7 @@
 // Copyright the Hanse authors
 // The checks that a command runs before it takes votes away from a group or a channel. They query the nodes that run on
 // this machine and change nothing. Each fails with Code::refused and a message that names the groups and channels at
-// risk and the option --force, under which the caller skips the check.
+// risk and --accept outage, under which the caller skips the check.
 #pragma once
 
 #include <set>
@@ -13,8 +13,6 @@
 #include "admin/process/node_client.hpp"
 
 namespace hanse::admin {
-
-constexpr const char* kForceHelp = "proceed even if a group or channel would lose its quorum";
 
 // Fails as the checks do, unless `risks` is empty. Each risk is a sentence without its full stop.
 Result<void> reject_risks(const std::vector<std::string>& risks);

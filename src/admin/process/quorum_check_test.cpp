@@ -78,7 +78,7 @@ TEST(ChannelQuorumCheck, RejectsAStopUnlessTheQuorumIsKnownToSurvive) {
     ASSERT_FALSE(checked) << cause;
     EXPECT_EQ(checked.error().code, Code::refused);
     EXPECT_PRED_FORMAT2(testing::IsSubstring, cause, checked.error().text);
-    EXPECT_PRED_FORMAT2(testing::IsSubstring, "--force", checked.error().text);
+    EXPECT_PRED_FORMAT2(testing::IsSubstring, "--accept outage", checked.error().text);
   }
 }
 

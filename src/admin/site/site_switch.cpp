@@ -54,20 +54,21 @@ Result<void> check_has_newest_data(const std::string& folder, const node::NodeCo
       newer && node::find_newer_database(config, other->config))
     return fail(Code::refused,
                 "{} and {} each have writes that the other lacks, so promoting this process would lose data of {}. "
-                "Choose one of them and add --accept-data-loss; see docs/operate/runbooks/sites.md#stale-process",
+                "Choose one of them and add --accept data-loss; see docs/operate/runbooks/sites.md#stale-process",
                 folder, other->folder, *newer);
   if (is_paired && node::has_led_later(other->config, config) && node::has_led_later(config, other->config))
-    return fail(Code::refused,
-                "{} and {} each have the newest database of a different group, so neither can be promoted. If the last "
-                "primary lost a database while the pair was in sync, move groups/*/data* (on TiKV, journal*) of that "
-                "process elsewhere and "
-                "promote the other process with --votes. Otherwise see docs/operate/runbooks/sites.md#no-primary",
-                folder, other->folder);
+    return fail(
+        Code::refused,
+        "{} and {} each have the newest database of a different group, so neither can be promoted. If the last "
+        "primary lost a database while the pair was in sync, move groups/*/data* (on TiKV, journal*) of that "
+        "process elsewhere and "
+        "promote the other process with --accept double-vote. Otherwise see docs/operate/runbooks/sites.md#no-primary",
+        folder, other->folder);
   if (const auto later = later_leader(folder))
     return fail(
         Code::refused,
         "{0} was the primary more recently or has newer data, so promoting this process would lose data. Promote that "
-        "process instead, unless it is running standalone. To continue from the older data, add --accept-data-loss; "
+        "process instead, unless it is running standalone. To continue from the older data, add --accept data-loss; "
         "see docs/operate/runbooks/sites.md#no-primary",
         later->folder);
   return {};

@@ -71,10 +71,11 @@ Result<node::GroupFolder> group_of(const StoppedNode& stopped, const std::string
   return fail(Code::group_not_found, "specify a group with --group; {} has {}", config.folder, all);
 }
 
-// etcd still names the lost database. With --votes the promotion keeps the record that the recovery has written.
+// etcd still names the lost database. With --accept double-vote the promotion keeps the record that the recovery has
+// written.
 std::string promotion_step(const node::NodeConfig& config) {
   if (!config.failover.port) return "";
-  return fmt::format("\n{} has a standby. Before you start it: hanse site promote {} --votes", config.name,
+  return fmt::format("\n{} has a standby. Before you start it: hanse site promote {} --accept double-vote", config.name,
                      config.folder);
 }
 

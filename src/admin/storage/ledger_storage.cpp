@@ -119,11 +119,12 @@ Result<void> check_is_sole_writer(const node::GroupFolder& group, const kv::Tikv
   if (!writer.empty() && writer == node::tikv_writer_id(group.data_folder)) return {};
   // An interrupted deletion has already removed the announcements, and with them the writer's name.
   if (database.is_partial && TRY(kv::tikv_announced_batch(cluster, database.prefix)) == 0) return {};
-  return fail(Code::refused,
-              "cannot prune: the data of group {} under {} may belong to another directory of this node. It is older "
-              "than this machine's last boot, or another directory, an earlier version or a rebuilt journal has used "
-              "it. If no other directory of this node, apart from its standby, will ever need it, add --only-copy",
-              group.id, database.prefix);
+  return fail(
+      Code::refused,
+      "cannot prune: the data of group {} under {} may belong to another directory of this node. It is older "
+      "than this machine's last boot, or another directory, an earlier version or a rebuilt journal has used "
+      "it. If no other directory of this node, apart from its standby, will ever need it, add --accept data-loss",
+      group.id, database.prefix);
 }
 
 // Deletes the group's databases in TiKV. The current one is kept while the group still needs it.
@@ -231,7 +232,7 @@ Result<node::BackedUpGroups> rebuild_journals(const std::string& node_folder, co
   if (has_remote_member(config) && !is_other_stopped)
     return fail(Code::refused,
                 "this node has a standby. If the other process still has its journal, use that process instead. "
-                "Otherwise stop it, and add --other-is-stopped");
+                "Otherwise stop it, and add --accept two-primaries");
   const auto locks = TRY(lock_pair(node_folder));
   TRY(check_other_member_has_no_journal(config));
   return node::rebuild_journals(config, options);

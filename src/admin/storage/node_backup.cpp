@@ -76,7 +76,8 @@ std::string step_after_restore(const node::NodeConfig& config, const node::Backe
             same->data_folder);
   }
   return fmt::format(
-      "This node has a standby. If neither process becomes primary after you start both: hanse site promote {} --votes",
+      "This node has a standby. If neither process becomes primary after you start both: hanse site promote {} "
+      "--accept double-vote",
       config.folder);
 }
 

@@ -3,6 +3,7 @@
 #include "admin/chain/consortium.hpp"
 #include "admin/process/quorum_check.hpp"
 #include "cli/chain/chain_options.hpp"
+#include "cli/parser/risks.hpp"
 #include "cli/pki/report_output.hpp"
 #include "codec/json_writer.hpp"
 
@@ -98,7 +99,7 @@ void add_chain_assemble(Commands& commands, Command& chain) {
   app.add_option("REQUESTS", options->requests, "request files for all nodes, including yours, in any order")
       ->required();
   add_genesis_options(app, options->plan, options->open);
-  app.add_flag("--force", options->force, kForceHelp);
+  add_risks(app, {outage_risk(options->force)});
   const auto other = std::make_shared<InvitationOptions>();
   const auto add = [&](const char* verb, const char* description, const char* example, const char* file,
                        Result<Answer> (*run)(const InvitationOptions&)) -> Command& {
@@ -112,9 +113,10 @@ void add_chain_assemble(Commands& commands, Command& chain) {
       .add_option("--group", other->groups,
                   "group to invite the organisation to; repeatable (default: the chain's initial groups)")
       ->allow_extra_args(false);
-  add("join", "configure your nodes to join an existing chain", "hanse chain join /tmp/bank-e chain0.invitation",
-      "invitation file written by `hanse chain invite`", chain_join)
-      .add_flag("--force", other->force, kForceHelp);
+  Command& join =
+      add("join", "configure your nodes to join an existing chain", "hanse chain join /tmp/bank-e chain0.invitation",
+          "invitation file written by `hanse chain invite`", chain_join);
+  add_risks(join, {outage_risk(other->force)});
 }
 
 }  // namespace hanse::cli

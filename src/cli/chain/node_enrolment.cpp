@@ -8,6 +8,7 @@
 #include "admin/enrolment/node_configuration.hpp"
 #include "base/utc_time.hpp"
 #include "cli/chain/chain_options.hpp"
+#include "cli/parser/risks.hpp"
 #include "cli/pki/report_output.hpp"
 #include "codec/json_writer.hpp"
 
@@ -105,8 +106,9 @@ void add_approve(Commands& commands, Command& node) {
   const Option* create = app.add_flag("--create", chain.creates, "create a chain whose sealers are the approved nodes");
   app.add_option("--members", chain.member_files, "request files for the other founders' nodes")->needs(create);
   app.add_option("--join", chain.invitation_file, "join the chain described in this invitation file")->excludes(create);
-  app.add_flag("--force", chain.force,
-               "let --create or --join replace the existing chain; use only before any node has started");
+  add_risks(app,
+            {{"overwrite", chain.force,
+              "--create or --join replaces the existing chain; safe only before any node has started", "--force"}});
   app.add_flag("--renew", request->renews, "issue new certificates for all approved nodes");
   app.add_option("--trust", request->trusted_files,
                  "add another organisation's node request, CA certificate or revocation list; repeatable")

@@ -4,6 +4,7 @@
 #include "admin/process/quorum_check.hpp"
 #include "base/hex.hpp"
 #include "cli/chain/chain_options.hpp"
+#include "cli/parser/risks.hpp"
 #include "codec/json_writer.hpp"
 
 namespace hanse::cli {
@@ -71,7 +72,9 @@ void add_node_members(Commands& commands, Command& node) {
     auto [app, options] = add(verb, description, fmt::format("hanse node {} /tmp/chain node4", verb), run);
     app.add_option("NODE", options->node, "name of a local node, such as node4, or the ID of a remote node")
         ->required();
-    app.add_flag("--force", options->force, std::string(kForceHelp) + " or its old blocks");
+    std::vector risks{outage_risk(options->force)};
+    if (verb == "remove") risks.push_back(history_risk(options->may_lose_history));
+    add_risks(app, risks);
     return std::pair<Command&, std::shared_ptr<MembershipRequest>>(app, options);
   };
   {

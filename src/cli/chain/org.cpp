@@ -7,6 +7,7 @@
 #include "admin/process/quorum_check.hpp"
 #include "base/hex.hpp"
 #include "cli/chain/chain_options.hpp"
+#include "cli/parser/risks.hpp"
 #include "cli/pki/report_output.hpp"
 #include "codec/json_writer.hpp"
 
@@ -120,9 +121,10 @@ void add_org(Commands& commands) {
   };
   add("trust", "accept connections from another organisation's nodes, without a restart",
       "hanse org trust /tmp/bank-a bank-e-node0.request", "any node request file from the organisation", org_trust);
-  add("distrust", "reject another organisation's connections and close its sessions",
-      "hanse org distrust /tmp/bank-a bank-e", "organisation name, or any of its node request files", org_distrust)
-      .add_flag("--force", options->force, kForceHelp);
+  Command& distrusted =
+      add("distrust", "reject another organisation's connections and close its sessions",
+          "hanse org distrust /tmp/bank-a bank-e", "organisation name, or any of its node request files", org_distrust);
+  add_risks(distrusted, {outage_risk(options->force)});
 }
 
 void add_node_request(Commands& commands, Command& node) {

@@ -12,13 +12,12 @@
 #include "cli/deploy/deploy_console.hpp"
 #include "cli/deploy/deploy_output.hpp"
 #include "cli/deploy/diagnosis_commands.hpp"
+#include "cli/parser/risks.hpp"
 #include "codec/json_writer.hpp"
 
 namespace hanse::cli {
 namespace {
 
-constexpr const char* kDeployForceHelp =
-    "proceed even if a quorum check or version check fails, or the upgrade window is closed";
 
 struct ChangeOptions : deploy::ApplyOptions {
   std::string path, release;
@@ -48,12 +47,12 @@ Result<Answer> deploy_change(const ChangeOptions& options, Format format) {
   return render_with(apply_answer, deploy::apply_deployment(deployment, options, report));
 }
 
-void add_stale_copy_options(Command& verb, deploy::ApplyOptions& options) {
-  verb.add_option("--lift", options.lifted, "revocation to undo, such as client:payments; repeatable")
-      ->allow_extra_args(false);
-  verb.add_option("--supersede", options.superseded,
-                  "ID of a revision to replace, which a lost copy of the directory has applied; repeatable")
-      ->allow_extra_args(false);
+void add_deploy_risks(Command& verb, deploy::ApplyOptions& options) {
+  add_risks(
+      verb,
+      {{"outage", options.force, "a quorum or version check fails, or the upgrade window is closed", "--force"},
+       {"lift", options.lifted, "a revocation ends, as with lift:client:payments", "--lift"},
+       {"supersede", options.superseded, "a revision from a lost copy of the directory is replaced", "--supersede"}});
 }
 
 void add_deploy_init(Commands& commands, Command& noun) {
@@ -82,8 +81,7 @@ void add_deploy_plan(Commands& commands, Command& noun) {
       add_goal("--upgrade", deploy::Goal::upgrade, "show the steps that `hanse deploy upgrade` would take");
   add_goal("--rollback", deploy::Goal::rollback, "show the steps that `hanse deploy rollback` would take")
       ->excludes(upgrade);
-  verb.add_flag("--force", options->force, "show the steps that would be taken with --force");
-  add_stale_copy_options(verb, *options);
+  add_deploy_risks(verb, *options);
 }
 
 void add_deploy_change(Commands& commands, Command& noun, deploy::Goal goal, const std::string& name,
@@ -98,8 +96,7 @@ void add_deploy_change(Commands& commands, Command& noun, deploy::Goal goal, con
                     "Hanse tarball to upgrade to; its path is saved in the deployment file");
   verb.add_option("--plan", options->expected_plan,
                   "plan ID printed by `hanse deploy plan`; fail if the steps have changed");
-  verb.add_flag("--force", options->force, kDeployForceHelp);
-  add_stale_copy_options(verb, *options);
+  add_deploy_risks(verb, *options);
 }
 
 void add_deploy_status(Commands& commands, Command& noun) {
@@ -131,7 +128,7 @@ void add_deploy_vote(Commands& commands, Command& noun) {
   add_deployment_argument(verb, options->path);
   verb.add_option("--group", options->group, "group ID (default: the first group)");
   verb.add_flag("--against", options->disagrees, "vote against the proposal");
-  verb.add_flag("--force", options->force, "vote even if the group would lose its quorum");
+  add_risks(verb, {outage_risk(options->force)});
 }
 
 void add_deploy_agent(Commands& commands, Command& noun) {

@@ -88,8 +88,8 @@ Answer apply_answer(const deploy::ApplyResult& result) {
   if (failed_count == 0) add_findings(lines, plan);
   const auto blocked = std::ranges::find_if(plan.steps, &deploy::Step::is_refused);
   if (failed_count == 0 && blocked != plan.steps.end())
-    lines.push_back(fmt::format("refused to {} ({}): {}. Fix the cause, or use --force to proceed anyway",
-                                blocked->summary, blocked->process, blocked->obstacle));
+    lines.push_back(fmt::format("refused to {} ({}): {}. Fix the cause, or add --accept outage", blocked->summary,
+                                blocked->process, blocked->obstacle));
   else if (failed_count == 0 && result.outcome == deploy::Outcome::failed && plan.errors.empty() && !plan.steps.empty())
     lines.push_back(fmt::format("cannot {} ({}): {}", plan.steps.front().summary, plan.steps.front().process,
                                 plan.steps.front().obstacle));

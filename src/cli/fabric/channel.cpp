@@ -7,6 +7,7 @@
 #include "base/hex.hpp"
 #include "cli/chain/chain_options.hpp"
 #include "cli/fabric/commands.hpp"
+#include "cli/parser/risks.hpp"
 #include "fabric/query/collation.hpp"
 #include "server/lock/node_lock.hpp"
 
@@ -176,7 +177,7 @@ void add_channel_update(cli::Commands& commands, cli::Command& channel) {
   app.add_flag("--fabric-peers", options->enables_fabric_peers, kFabricPeersHelp)->excludes(from);
   several("--sign", options->signers, "MSPID=DIR: also sign as the administrator in this MSP directory");
   app.add_option("--out", options->out_file, "write the update to this file instead of submitting it");
-  app.add_flag("--force", options->is_forced, "proceed even if the channel would lose its quorum");
+  cli::add_risks(app, {cli::outage_risk(options->is_forced)});
 }
 
 struct ProveOptions {

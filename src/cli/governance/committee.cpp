@@ -10,6 +10,7 @@
 #include "admin/process/quorum_check.hpp"
 #include "base/hex.hpp"
 #include "cli/command.hpp"
+#include "cli/parser/risks.hpp"
 #include "codec/json_writer.hpp"
 
 namespace hanse::cli {
@@ -130,7 +131,7 @@ void add_committee(Commands& commands, Command& node) {
                   "one or more signed copies of the file created by `committee new --out` or `node suspend --out`")
       ->required();
   sending.add_sender_options();
-  sending.app.add_flag("--force", sending.options->force, kForceHelp);
+  add_risks(sending.app, {outage_risk(sending.options->force)});
   const ActCommand suspending = add(
       node, "suspend", "temporarily suspend a sealer, using the other sealers' node keys instead of a committee vote",
       "hanse node suspend /tmp/chain node3 --blocks 1000", node_suspend, render_act);
@@ -138,7 +139,7 @@ void add_committee(Commands& commands, Command& node) {
       .add_option("NODE", suspending.options->node, "name of a local node, such as node4, or the ID of a remote node")
       ->required();
   suspending.add_new_act_options();
-  suspending.app.add_flag("--force", suspending.options->force, kForceHelp);
+  add_risks(suspending.app, {outage_risk(suspending.options->force)});
   suspending.app.add_option("--blocks", suspending.options->blocks, "length of the suspension, in blocks")
       ->check(Range(BlockNumber{1}, precompiled::kActBlocksMax))
       ->capture_default_str();

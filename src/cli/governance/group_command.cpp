@@ -9,6 +9,7 @@
 #include "base/hex.hpp"
 #include "cli/chain/chain_options.hpp"
 #include "cli/command.hpp"
+#include "cli/parser/risks.hpp"
 #include "codec/json_writer.hpp"
 
 namespace hanse::cli {
@@ -161,8 +162,7 @@ void add_status_verb(Commands& commands, Command& group, GroupVerb verb, const s
   add_target_options(app, *target);
   app.add_option("GROUP", target->id, "group ID")->required();
   if (verb == GroupVerb::leave) add_signer_options(app, *target);
-  if (verb != GroupVerb::start && verb != GroupVerb::recover)
-    app.add_flag("--force", target->force, "proceed even if the group would lose its quorum");
+  if (verb != GroupVerb::start && verb != GroupVerb::recover) add_risks(app, {outage_risk(target->force)});
 }
 
 void add_founding_options(Command& app, FoundingRequest& options) {

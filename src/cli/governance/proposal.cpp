@@ -10,6 +10,7 @@
 #include "base/name_list.hpp"
 #include "cli/client/rpc_options.hpp"
 #include "cli/command.hpp"
+#include "cli/parser/risks.hpp"
 #include "codec/json_writer.hpp"
 
 namespace hanse::cli {
@@ -197,7 +198,8 @@ void add_proposal(Commands& commands) {
       "vote", "vote with every governance key in DIR that has not yet voted; the deciding vote applies the proposal",
       "hanse proposal vote /tmp/chain 3", proposal_vote, render_proposal, true, true);
   voting.add_flag("--against", options->disagrees, "vote against the proposal");
-  for (Command* app : {&fresh, &voting}) app->add_flag("--force", options->force, kForceHelp);
+  for (Command* app : {&fresh, &voting})
+    add_risks(*app, {outage_risk(options->force), history_risk(options->may_lose_history)});
   add("list", "list recent proposals", "hanse proposal list /tmp/chain", proposal_list, render_proposals, false, false)
       .add_flag("--all", options->all, "list all proposals");
   add("show", "show a proposal's changes and votes", "hanse proposal show /tmp/chain 3", proposal_show, render_proposal,

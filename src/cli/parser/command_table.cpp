@@ -44,7 +44,7 @@ void add_command(const CLI::App& app, const std::string& path, std::vector<Comma
     for (const std::string& line : split(std::string_view(footer).substr(kBeforeExample.size()), '\n'))
       entry.example += line.substr(std::min(line.find_first_not_of(' '), line.size())) + "\n";
   for (const CLI::Option* option : app.get_options())
-    if (option != app.get_help_ptr()) entry.options.push_back(entry_of(*option));
+    if (option != app.get_help_ptr() && !option->get_group().empty()) entry.options.push_back(entry_of(*option));
   const auto next = app.get_subcommands([](const CLI::App* command) { return !command->get_group().empty(); });
   for (const CLI::App* command : next) entry.next.push_back(command->get_name());
   commands.push_back(std::move(entry));

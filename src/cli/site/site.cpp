@@ -8,6 +8,7 @@
 #include "admin/site/standby_fitness.hpp"
 #include "base/text_encoding.hpp"
 #include "cli/chain/chain_options.hpp"
+#include "cli/parser/risks.hpp"
 #include "cli/pki/report_output.hpp"
 #include "cli/site/health_output.hpp"
 
@@ -123,9 +124,10 @@ void add_site_failover(Commands& commands, Command& noun, const std::shared_ptr<
                      return answer_from(site_promote(options->folder, options->has_votes, options->accepts_loss));
                    });
   promote.add_option("DIR", options->folder, "node or standby directory")->required();
-  promote.add_flag("--votes", options->has_votes, "resume voting immediately; safe only for the most recent primary");
-  promote.add_flag("--accept-data-loss", options->accepts_loss,
-                   "proceed even if the other process has newer data, which it then sets aside");
+  add_risks(
+      promote,
+      {{"double-vote", options->has_votes, "voting resumes at once; safe only for the most recent primary", "--votes"},
+       {"data-loss", options->accepts_loss, "the other process sets its newer data aside", "--accept-data-loss"}});
 
   Command& accept = commands.add(noun, "accept-files",
                                  "let a process that took over with stale access files accept clients and peers again",

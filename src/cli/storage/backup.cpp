@@ -4,6 +4,7 @@
 #include "admin/storage/backup_rotation.hpp"
 #include "base/hex.hpp"
 #include "cli/command.hpp"
+#include "cli/parser/risks.hpp"
 #include "cli/progress/progress_bar.hpp"
 #include "codec/json_writer.hpp"
 #include "server/process/backup_schedule.hpp"
@@ -140,17 +141,15 @@ void add_backup(Commands& commands) {
   restored.add_option("FROM", options->backup, "backup directory written by `hanse backup`")->required();
   restored.add_option("DIR", options->node, "directory of a stopped node, or a new directory")->required();
   restored.add_option("--group", options->restore.group, "restore only this group, instead of all missing databases");
-  restored.add_flag(
-      "--votes", options->restore.votes,
-      "resume voting from the newest backup; use only when restoring every member of the group or channel");
-  restored.add_flag("--replace-tikv", options->restore.replaces_tikv,
-                    "restore even if TiKV still has the node's ledger; the node ignores the newer blocks in TiKV");
-  restored.add_flag(
-      "--skip-absent", options->restore.skips_absent,
-      "do not wait for members that are permanently offline; any blocks stored only on those members are lost");
-  restored.add_flag("--trust-credentials", options->restore.trusts_credentials,
-                    "put the backup's API keys, console passwords and Fabric CA into force; use only if nothing was "
-                    "revoked after the backup");
+  add_risks(restored,
+            {{"rollback", options->restore.votes,
+              "voting resumes from the newest backup; only for restoring every member", "--votes"},
+             {"data-loss", options->restore.replaces_tikv, "the newer blocks in TiKV are abandoned", "--replace-tikv"},
+             {"absent-members", options->restore.skips_absent,
+              "members that are offline are not waited for, and blocks that only they have are lost", "--skip-absent"},
+             {"old-credentials", options->restore.trusts_credentials,
+              "the backup's API keys, console passwords and Fabric CA come into force, even if revoked later",
+              "--trust-credentials"}});
   add_drill(commands);
 }
 

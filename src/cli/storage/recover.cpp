@@ -5,6 +5,7 @@
 
 #include "admin/storage/disk_recovery.hpp"
 #include "cli/command.hpp"
+#include "cli/parser/risks.hpp"
 #include "codec/json_writer.hpp"
 
 namespace hanse::cli {
@@ -66,8 +67,9 @@ void add_recover(Commands& commands) {
     return &app;
   };
   const auto may_lose_blocks = [&](Command* app) {
-    app->add_flag("--lose-blocks", options->request.loses_blocks,
-                  "proceed even if a quorum of sealers have lost their disks; acknowledged transactions may be lost");
+    add_risks(*app,
+              {{"data-loss", options->request.loses_blocks,
+                "a quorum of sealers have lost their disks, so confirmed transactions may be lost", "--lose-blocks"}});
   };
   const char* const of_node = "node directory";
   Command* chain = add("chain", "run all recovery steps; all nodes must be in one directory",

@@ -6,6 +6,7 @@
 
 #include "admin/storage/ledger_storage.hpp"
 #include "base/hex.hpp"
+#include "cli/parser/risks.hpp"
 #include "cli/progress/progress_bar.hpp"
 #include "codec/json_writer.hpp"
 
@@ -202,14 +203,13 @@ void add_storage(Commands& commands) {
                      "rebuild only this group's journal, instead of all missing ones");
   rebuild.add_option("--prefix", options->restore.tikv_prefix,
                      "the ledger to resume from if TiKV has several, as listed by `hanse storage status`");
-  rebuild.add_flag("--votes", options->restore.votes,
-                   "resume voting without waiting for an intact quorum; use only when every member of the group has "
-                   "lost its journal");
-  rebuild.add_flag(
-      "--skip-absent", options->restore.skips_absent,
-      "do not wait for members that are permanently offline; any blocks stored only on those members are lost");
-  rebuild.add_flag("--other-is-stopped", options->is_other_stopped,
-                   "confirm that the other process of the failover pair, on another machine, is stopped");
+  add_risks(rebuild,
+            {{"rollback", options->restore.votes,
+              "voting resumes without an intact quorum; only if every member has lost its journal", "--votes"},
+             {"absent-members", options->restore.skips_absent,
+              "members that are offline are not waited for, and blocks that only they have are lost", "--skip-absent"},
+             {"two-primaries", options->is_other_stopped, "the pair's process on the other machine may still run",
+              "--other-is-stopped"}});
 
   Command& prune = commands.add(
       storage, "prune", "delete a stopped node's unused data from TiKV, after a restore or a move to RocksDB",
@@ -219,8 +219,8 @@ void add_storage(Commands& commands) {
   prune.add_option("DIR", options->node, "directory of a stopped node")->required();
   prune.add_option("--removed-group", options->prune.removed_group,
                    "instead, permanently delete the ledger of this group, after `hanse group remove`");
-  prune.add_flag("--only-copy", options->prune.is_only_copy,
-                 "confirm that no other directory of this node needs its data in TiKV");
+  add_risks(prune, {{"data-loss", options->prune.is_only_copy, "another directory of this node may need the data",
+                     "--only-copy"}});
   add_cluster_options(prune, options->tikv);
 }
 

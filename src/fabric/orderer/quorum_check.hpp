@@ -8,7 +8,8 @@
 
 namespace hanse::fabric {
 
-// `hanse channel update --force` sends this as the extension of the update's channel header, which Fabric ignores.
+// `hanse channel update --accept outage` sends this as the extension of the update's channel header, which Fabric
+// ignores.
 inline constexpr const char* kForcedUpdate = "hanse: force";
 
 // What an orderer knows about the current consenters. One that is in neither list is unreachable.

@@ -66,10 +66,10 @@ void check_votes(const OrderedChannel& channel, std::vector<Problem>& out) {
     out.push_back({ProblemKind::misconduct, Severity::error, core.misconduct,
                    "Raft cannot tolerate Byzantine faults; stop the faulty orderer and remove it from the channel"});
   if (core.restore_awaits)
-    out.push_back(
-        {ProblemKind::votes_lost, Severity::warning,
-         "restored from a backup; non-voting until in sync with all consenters",
-         "restore and start every orderer of the channel; if one is permanently offline, restore with --skip-absent"});
+    out.push_back({ProblemKind::votes_lost, Severity::warning,
+                   "restored from a backup; non-voting until in sync with all consenters",
+                   "restore and start every orderer of the channel; if one is permanently offline, restore with "
+                   "--accept absent-members"});
   else if (is_silent && channel.consenter()->is_at_base() && config.consensus == ConsensusKind::raft)
     out.push_back({ProblemKind::votes_lost, Severity::warning,
                    "non-voting until enough consenters confirm that this orderer has not voted before",

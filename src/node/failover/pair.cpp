@@ -191,7 +191,7 @@ void Pair::Impl::add_etcd_problem(std::vector<port::Problem>& found) const {
   const bool is_down = etcd_error && etcd_error->code == Code::unreachable;
   const std::string fix =
       etcd_went_back
-          ? "failover is impossible; stop both processes and run `hanse site promote --votes` on this one"
+          ? "failover is impossible; stop both processes and run `hanse site promote --accept double-vote` on this one"
           : fmt::format("{}; until then failover is impossible, and the primary stops if it loses its standby",
                         is_down ? "bring etcd back up" : "see docs/operate/runbooks/sites.md#etcd-errors");
   found.push_back(

@@ -15,6 +15,7 @@
 #include <thread>
 
 #include "base/hex.hpp"
+#include "base/shell_quote.hpp"
 #include "codec/tars.hpp"
 #include "node/folder/open_store.hpp"
 #include "os/file_lock.hpp"
@@ -28,16 +29,6 @@ namespace fs = std::filesystem;
 
 constexpr std::string_view kJournalExtension = ".journal", kPrepareLine = "hanse-change ", kCommitLine = "commit";
 constexpr auto kJournalLockTimeout = std::chrono::seconds(10), kNoLockTimeout = std::chrono::seconds(0);
-
-std::string quote_for_shell(const std::string& word) {
-  const auto is_plain = [](char c) {
-    return std::isalnum(static_cast<unsigned char>(c)) != 0 || std::string_view("-_./:=,@+").contains(c);
-  };
-  if (!word.empty() && std::ranges::all_of(word, is_plain)) return word;
-  std::string quoted = "'";
-  for (const char c : word) quoted += c == '\'' ? std::string("'\\''") : std::string(1, c);
-  return quoted + "'";
-}
 
 std::string own_command_line() {
   std::error_code ignored;

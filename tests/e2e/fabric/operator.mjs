@@ -55,10 +55,10 @@ async function aDiskDies(operator, { orderers }) {
   operator.stop(3);
   const wipe = () => operator.remove(3, 'groups/group0/data', 'fabric', 'fabric.ini');
   wipe();
-  assert.deepEqual(stores(chain.json('restore', backup, operator.node(3), '--votes')), ['peer/mychannel', 'orderer/mychannel']);
+  assert.deepEqual(stores(chain.json('restore', backup, operator.node(3), '--accept=rollback')), ['peer/mychannel', 'orderer/mychannel']);
   assert.match(said('restore', backup, operator.node(3)), /exists; move it away/);
   operator.remove(3, 'groups/group0/data');
-  assert.deepEqual(stores(chain.json('restore', backup, operator.node(3), '--votes')), [], 'stores that are there stay');
+  assert.deepEqual(stores(chain.json('restore', backup, operator.node(3), '--accept=rollback')), [], 'stores that are there stay');
   wipe();
   assert.deepEqual(stores(chain.json('restore', backup, operator.node(3))), ['peer/mychannel', 'orderer/mychannel silent']);
   operator.stop(0);  // Without it, the others cannot order the blocks that the restored orderer waits for.
@@ -70,7 +70,7 @@ async function aDiskDies(operator, { orderers }) {
 
   await operator.reports(1, /^no_quorum: channel mychannel.* 1 .*not voting/m);
   await operator.reports(2, /^no_quorum: channel mychannel.* 1 .*not voting/m);
-  assert.match(said('channel', 'update', 'mychannel', '--dir', chain.dir, '--remove-consenter', orderers[0].address, '--force'), /quorum loss.* is non-voting/);
+  assert.match(said('channel', 'update', 'mychannel', '--dir', chain.dir, '--remove-consenter', orderers[0].address, '--accept=outage'), /quorum loss.* is non-voting/);
   assert.match(said('channel', 'list', '--dir', chain.dir), /node0 is not running/);
   await until('a command turns to a peer that runs', kWithinMs, () => chain.jsonLater('chaincode', 'query', 'basic', 'ReadAsset', 'asset1', '--dir', chain.dir));
   operator.start(0);

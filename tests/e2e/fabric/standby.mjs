@@ -151,7 +151,7 @@ async function loseOnlyTheChannel(site) {
   expectOutput(1, /may be newer than the backup/, 'restore', backup, node);
 
   for (const path of ['data', 'data.initialised']) rmSync(join(primary.dir, 'groups/group0', path), { recursive: true });
-  chain.run('site', 'promote', standby.dir, '--votes');
+  chain.run('site', 'promote', standby.dir, '--accept=double-vote');
   chain.start();
   await serves(standby, 'mychannel');
   assert.match(JSON.stringify(await chaincode('query', 'basic', 'ReadAsset', 'late')), /red/);

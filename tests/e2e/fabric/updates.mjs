@@ -106,7 +106,7 @@ async function checkUpdates(chain, descriptor) {
     await update(chain, 'raft', '--remove-org', 'Org1MSP');
     await checkWithoutFirstNode(chain, 'raft');
     chain.run('chain', 'stop', node(chain, 2));
-    await update(chain, 'raft', '--remove-consenter', network.orderers[0].address, '--force');
+    await update(chain, 'raft', '--remove-consenter', network.orderers[0].address, '--accept=outage');
   } finally { network.close(); }
 }
 

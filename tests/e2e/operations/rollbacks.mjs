@@ -67,9 +67,9 @@ async function restartPair(network, node, { intact, stale }) {
   });
   if (needsPromotion) {
     await network.stop(node);
-    const { ok, output } = await network.attempt('site', 'promote', intact.dir, '--votes');
+    const { ok, output } = await network.attempt('site', 'promote', intact.dir, '--accept=double-vote');
     assert(ok || /each have writes/.test(output), output);
-    if (!ok) await network.run('site', 'promote', intact.dir, '--votes', '--accept-data-loss');
+    if (!ok) await network.run('site', 'promote', intact.dir, '--accept=double-vote', '--accept=data-loss');
   } else {
     assert(!await stale.leads(), `${stale.dir} is stale, and has overwritten ${intact.dir}`);
   }

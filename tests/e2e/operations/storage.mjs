@@ -48,7 +48,7 @@ export const storageProcedures = {
       await checkProgress(network.loads);
       await network.crash(node);
       node.deleteStore(group);
-      await network.runWithKill('restore', backup, node.dir, '--replace-tikv');
+      await network.runWithKill('restore', backup, node.dir, '--accept=data-loss');
       await network.start(node);
     },
   },
@@ -67,7 +67,7 @@ export const storageProcedures = {
       await network.crash(node);
       writeFileSync(node.configFile, config);
       node.deleteStore(group);
-      await network.runWithKill('restore', backup, node.dir, '--replace-tikv');
+      await network.runWithKill('restore', backup, node.dir, '--accept=data-loss');
       await network.start(node);
     },
   },
@@ -86,7 +86,7 @@ export const storageProcedures = {
       await network.stop(...group.nodes);
       for (const { node, dir } of backups) {
         node.deleteStore(group);
-        await network.runWithKill('restore', dir, node.dir, '--votes', '--replace-tikv');
+        await network.runWithKill('restore', dir, node.dir, '--accept=rollback', '--accept=data-loss');
       }
       await network.start(...backups.map(({ node }) => node));
       await checkNothingIsLost([group.load]);

@@ -15,7 +15,7 @@ async function everyMemberLostItsDatabase(operator) {
   chain.stop();
   for (const i of everyone) {
     operator.deleteData(i);
-    operator.restore(i, '--votes');
+    operator.restore(i, '--accept=rollback');
   }
   operator.start(...everyone.slice(0, -1));   // a quorum, without the newest backup
   await operator.shows(0, 'problems', /restored from a backup/);

@@ -64,7 +64,7 @@ export async function move(chain, cluster) {
   await stop(chain);
   expectOutput(/writes that did not come/, 'storage', 'prune', laterCopy, ...clusterOptions(cluster));
   rmSync(journalOf(folder), { recursive: true });
-  await chain.jsonLater('restore', join(chain.dir, '../backup'), folder, '--replace-tikv');
+  await chain.jsonLater('restore', join(chain.dir, '../backup'), folder, '--accept=data-loss');
   const back = await chain.jsonLater('storage', 'move', folder, '--to', 'rocksdb');
   expectOutput(/may belong to another directory/, 'storage', 'prune', folder, ...clusterOptions(cluster));   // The later copy has opened it.
   const prune = ['storage', 'prune', folder, '--only-copy', ...clusterOptions(cluster)];
@@ -146,7 +146,7 @@ export async function alone(chain, cluster) {
   rmSync(journalOf(folder), { recursive: true });
   if (cluster.command) expectOutput(/cannot rebuild the journal.*state/, 'storage', 'rebuild-journal', folder);
   expectOutput(/TiKV still has the ledger/, 'restore', aside('backup'), folder);
-  await chain.jsonLater('restore', aside('backup'), folder, '--replace-tikv');
+  await chain.jsonLater('restore', aside('backup'), folder, '--accept=data-loss');
   expectOutput(/a rebuilt journal/, 'storage', 'prune', folder);
   assert((await chain.jsonLater('storage', 'prune', folder, '--only-copy')).deleted.length === 1, 'the replaced database was not deleted');
   await start(chain);
@@ -248,7 +248,7 @@ export async function removal(chain, cluster) {
   await stop(chain);
   const currentCopy = join(chain.dir, '../current-copy');
   cpSync(folder, currentCopy, { recursive: true });
-  for (const one of [copy, currentCopy, folder]) await chain.jsonLater('group', 'remove', one, 'trade', '--force');
+  for (const one of [copy, currentCopy, folder]) await chain.jsonLater('group', 'remove', one, 'trade', '--accept=outage');
   expectOutput(/may be in use/, 'storage', 'prune', copy, '--only-copy', ...pruneTrade);
   expectOutput(/may belong to another directory/, 'storage', 'prune', currentCopy, ...pruneTrade);
   const onClone = await cloneOf(chain);
@@ -263,7 +263,7 @@ export async function removal(chain, cluster) {
   // A restore on the copy makes the running original's database look unused.
   await chain.jsonLater('backup', folder, join(chain.dir, '../backup'));
   rmSync(journalOf(currentCopy), { recursive: true });
-  await chain.jsonLater('restore', join(chain.dir, '../backup'), currentCopy, '--replace-tikv');
+  await chain.jsonLater('restore', join(chain.dir, '../backup'), currentCopy, '--accept=data-loss');
   expectOutput(/a running node has it open/, 'storage', 'prune', currentCopy, '--only-copy');
   await stop(chain);
   expectOutput(/may belong to another directory/, 'storage', 'prune', currentCopy);
@@ -281,7 +281,7 @@ export async function removal(chain, cluster) {
   await pay(chain.web3(0));
   await stop(chain);
   rmSync(journalOf(retired), { recursive: true });
-  await chain.jsonLater('restore', join(chain.dir, '../backup'), retired, '--replace-tikv');
+  await chain.jsonLater('restore', join(chain.dir, '../backup'), retired, '--accept=data-loss');
   expectOutput(/may belong to another directory/, 'storage', 'prune', retired);
   await chain.jsonLater('storage', 'verify', folder);
   console.log("a removed group's ledger is deleted only on request, and never from a copy, a clone or a retired directory of the node");
@@ -306,7 +306,7 @@ export async function copies(chain, cluster) {
   expectOutput(/may belong to another directory/, 'storage', 'prune', folder, ...clusterOptions(cluster));
 
   // After a trial restore, the ledger that was opened last lacks the later blocks.
-  await chain.jsonLater('restore', backup, trial, '--replace-tikv');
+  await chain.jsonLater('restore', backup, trial, '--accept=data-loss');
   const trialPrefix = await prefixOf(chain, trial);
   rmSync(journalOf(copy), { recursive: true });
   expectOutput(/several ledgers/, 'storage', 'rebuild-journal', copy);

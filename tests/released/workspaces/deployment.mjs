@@ -85,7 +85,7 @@ const history = {
     setKeys('copy/deploy.ini', { port_offset: 2 });
     run('deploy plan copy');
     rmSync('copy/history');
-    assert.match(run('deploy plan copy', { status: 1 }), /--supersede/);
+    assert.match(run('deploy plan copy', { status: 1 }), /supersede/);
     rmSync('copy', { recursive: true });
   },
 };

@@ -128,7 +128,7 @@ async function start(reviewed: Review): Promise<void> {
             }}</span>
           </div>
           <SameAs
-            :command="`hanse deploy ${review.goal} --plan ${review.plan.digest}${review.force ? ' --force' : ''}`" />
+            :command="`hanse deploy ${review.goal} --plan ${review.plan.digest}${review.force ? ' --accept outage' : ''}`" />
         </template>
       </section>
     </template>

@@ -87,7 +87,7 @@ watch(
               :given="{ name: one.group, action, force: isForced || undefined }"
               :button="word(action)"
               :subject="one.group"
-              :command="command('group', action, folder(), one.group, ...(isForced ? ['--force'] : []))"
+              :command="command('group', action, folder(), one.group, ...(isForced ? ['--accept', 'outage'] : []))"
               @open="isForced = false"
               @done="groups.reload">
               <label v-if="action === 'stop' || action === 'remove'" class="row">

@@ -184,7 +184,7 @@ Result<void> check_no_authority_dropped(const Context& context, const Invitation
       if (!has_left(context, admin::organisation_of(name)))
         return fail(Code::refused,
                     "{0} would stop trusting the CA {1}. To remove that member, set [organisation {2}] role = removed. "
-                    "Otherwise, restore its entry and its request file, or use --force",
+                    "Otherwise, restore its entry and its request file, or add --accept outage",
                     node->name, name, admin::organisation_of(name));
     }
   }

@@ -39,7 +39,7 @@ void check_orderer_keys(const Context& context, const Process& node, Plan& plan)
       block_process(
           node.name,
           fmt::format("{} or its certificate is missing or damaged in {} on {}, and a channel accepts only that key. "
-                      "Restore the files. If only the certificate is lost, use --force to issue it again",
+                      "Restore the files. If only the certificate is lost, add --accept outage to issue it again",
                       spec.key_file, node.name, node.host),
           plan);
 }

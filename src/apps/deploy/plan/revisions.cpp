@@ -70,7 +70,7 @@ void check_revisions(const Context& context, Plan& plan) {
     else if (std::ranges::count(context.options.superseded, other) == 0)
       plan.errors.push_back(fmt::format(
           "this directory is out of date: another copy of it has changed {} ({}). Use that copy. If it is lost, repeat "
-          "its changes here and add --supersede {}; see "
+          "its changes here and add --accept supersede:{}; see "
           "docs/operate/runbooks/deployment.md#the-directory-is-out-of-date",
           fmt::join(hosts, ", "), revision, other));
   }

@@ -143,7 +143,7 @@ void guard_revocations(const Context& context, const Process& process, Step& ste
   std::vector<std::string> missing;
   for (const std::string& name : undone_revocations(context, process, current, wanted))
     if (std::ranges::count(context.options.lifted, name) > 0) step.details.push_back("lift the revocation " + name);
-    else missing.push_back(fmt::format("--lift '{}'", name));
+    else missing.push_back(fmt::format("--accept 'lift:{}'", name));
   if (!missing.empty())
     block_process(process.name,
                   fmt::format("{} rejects access that this directory would allow. Revoke it here too, or allow it with "

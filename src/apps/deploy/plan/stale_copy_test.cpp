@@ -59,7 +59,7 @@ TEST_F(TwoHosts, RefuseAnOldCopyUntilItSupersedesTheRevision) {
   hosts["host1"].state.revision = backup.back();
   options.force = true;
   EXPECT_PRED_FORMAT2(IsSubstring, "out of date: another copy of it has changed host0 (", errors());
-  EXPECT_PRED_FORMAT2(IsSubstring, "--supersede " + id, errors());
+  EXPECT_PRED_FORMAT2(IsSubstring, "--accept supersede:" + id, errors());
   EXPECT_EQ(fall_back(), Texts());
   options.superseded = {id};
   EXPECT_EQ(apply().size(), 2u);
@@ -82,14 +82,14 @@ TEST_F(TwoHosts, LiftARevocationOnlyByName) {
   set_policy(client_text("payments", 'a') + issuer);
   options.force = true;
   for (const std::string& name : Texts{"client:payments", "token:idp/mallory", "node:" + node}) {
-    EXPECT_PRED_FORMAT2(IsSubstring, fmt::format("--lift '{}'", name), errors());
+    EXPECT_PRED_FORMAT2(IsSubstring, fmt::format("--accept 'lift:{}'", name), errors());
     EXPECT_EQ(apply(), Texts());
     options.lifted.push_back(name);
   }
   EXPECT_EQ(apply().size(), 2u);
   policy.clear();
   edit_node1("");
-  EXPECT_PRED_FORMAT2(IsSubstring, "--lift 'policy'", errors());
+  EXPECT_PRED_FORMAT2(IsSubstring, "--accept 'lift:policy'", errors());
 }
 
 TEST_F(TwoHosts, TellADeletedKeyFromANewOne) {
@@ -97,17 +97,17 @@ TEST_F(TwoHosts, TellADeletedKeyFromANewOne) {
   set_policy(client_text("payments", 'b'));
   ASSERT_EQ(apply().size(), 2u);
   set_policy(client_text("payments", 'a'));
-  EXPECT_PRED_FORMAT2(IsSubstring, "--lift 'key:aaaa", errors()) << "only access.ini was restored";
+  EXPECT_PRED_FORMAT2(IsSubstring, "--accept 'lift:key:aaaa", errors()) << "only access.ini was restored";
   local.history = backup;
   forget_revisions();
-  EXPECT_PRED_FORMAT2(IsSubstring, "--lift 'key:aaaa", errors()) << "the whole directory was restored";
+  EXPECT_PRED_FORMAT2(IsSubstring, "--accept 'lift:key:aaaa", errors()) << "the whole directory was restored";
 }
 
 TEST_F(TwoHosts, KeepTheExpiryOfARotatedKey) {
   set_policy(client_text("payments", 'a', " until 2020-01-01T00:00:00Z"));
   ASSERT_EQ(apply().size(), 2u);
   set_policy(client_text("payments", 'a'));
-  EXPECT_PRED_FORMAT2(IsSubstring, "--lift 'key:aaaa", errors());
+  EXPECT_PRED_FORMAT2(IsSubstring, "--accept 'lift:key:aaaa", errors());
 }
 
 TEST_F(TwoHosts, KeepARevocationThatWasMadeOnAHost) {

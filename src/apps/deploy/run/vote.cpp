@@ -23,7 +23,8 @@ Result<void> check_keeps_quorum(const GroupState& view, const std::vector<precom
       admin::members_after(members, view.working.empty() ? Rotation().seats : view.working.size(), changes);
   const auto reason = after ? admin::standstill(after->sealers, after->answering, after->voting) : std::nullopt;
   if (reason)
-    return fail(Code::refused, "the group would lose its quorum if the proposal passed: {}; use --force to vote anyway",
+    return fail(Code::refused,
+                "the group would lose its quorum if the proposal passed: {}; to vote anyway, add --accept outage",
                 *reason);
   return {};
 }

@@ -75,14 +75,13 @@ Result<std::vector<ordering::LostLog>> parse_lost(const GroupConfig& config, con
   return fail(
       Code::refused,
       "the sealers that lost their logs form a quorum, so clients may have seen committed blocks that no other node "
-      "has. Put back the `data` or `journal` directory of one of those sealers, or use --lose-blocks to discard any "
-      "such blocks "
-      "permanently");
+      "has. Put back the `data` or `journal` directory of one of those sealers, or add --accept data-loss to discard "
+      "any such blocks permanently");
 }
 
 constexpr char kNoIntactSealer[] =
     "no sealer in this directory has an intact consensus log. If the group has sealers elsewhere, send their operators "
-    "the output of `hanse recover lost`. Otherwise restore every sealer with `hanse restore --votes`";
+    "the output of `hanse recover lost`. Otherwise restore every sealer with `hanse restore --accept rollback`";
 
 struct InspectedMember {
   const NodeConfig* config = nullptr;

@@ -151,8 +151,8 @@ Result<void> mark_as_missing(const GroupFolder& group) {
 std::string restore_command(const std::string& from, const NodeConfig& config, const RestoreOptions& options) {
   std::error_code ignored;
   return fmt::format("hanse restore {} {}{}{}{}", fs::absolute(from, ignored).string(), config.folder,
-                     options.group.empty() ? "" : " --group " + options.group, options.votes ? " --votes" : "",
-                     options.skips_absent ? " --skip-absent" : "");
+                     options.group.empty() ? "" : " --group " + options.group,
+                     options.votes ? " --accept rollback" : "", options.skips_absent ? " --accept absent-members" : "");
 }
 
 Result<BackedUpGroup> rebuild_journal(const NodeConfig& config, const GroupFolder& group,
@@ -182,11 +182,12 @@ Result<void> check_tikv_has_no_ledger(const NodeConfig& config, const GroupFolde
   const auto databases =
       TRY(kv::tikv_databases(cluster_of(config.tikv), owner_of({group.data_folder, own.genesis, own.key.public_key})));
   if (std::ranges::none_of(databases, &kv::TikvDatabase::is_current)) return {};
-  return fail(Code::refused,
-              "TiKV still has the ledger of group {}, which may be newer than the backup; resume from it with `hanse "
-              "storage rebuild-journal`, or add --replace-tikv if it is damaged. If you only want to test the backup, "
-              "use `hanse drill` instead",
-              group.id);
+  return fail(
+      Code::refused,
+      "TiKV still has the ledger of group {}, which may be newer than the backup; resume from it with `hanse "
+      "storage rebuild-journal`, or add --accept data-loss if it is damaged. If you only want to test the backup, "
+      "use `hanse drill` instead",
+      group.id);
 }
 
 Error nothing_to_restore(const std::string& from, const NodeConfig& config, const RestoredGroups& groups) {

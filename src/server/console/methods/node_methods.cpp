@@ -20,7 +20,7 @@ namespace {
 Result<Json> run_hanse(const Call& call, const char* noun, const std::string& verb,
                        const std::vector<std::string>& more = {}, bool force = false) {
   Program program{.argv = {own_executable(), noun, verb, "-o", "json"}};
-  if (force) program.argv.emplace_back("--force");
+  if (force) program.argv.emplace_back("--accept=outage");
   program.argv.insert(program.argv.end(), {"--", call.node.config.folder});
   std::ranges::copy(more, std::back_inserter(program.argv));
   const auto end = TRY(run_program(program, call.stop));

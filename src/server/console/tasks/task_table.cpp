@@ -26,7 +26,8 @@ constexpr TaskParameter positional(std::string_view key, ParameterType type = na
 
 constexpr TaskParameter kGroup{"group", name, "--group={}"};
 constexpr TaskParameter kNodes = list({"nodes", node, "--node={}"});
-constexpr TaskParameter kForce{"force", flag, "--force"};
+constexpr TaskParameter kForce{"force", flag, "--accept=outage"};
+constexpr TaskParameter kForceRemoval{"force", flag, "--accept=outage,data-loss"};
 constexpr TaskParameter kSm{"sm", flag, "--sm"};
 constexpr TaskParameter kDays{"days", number, "--days={}"};
 constexpr TaskParameter kPassword{"password", ca_password, ""};
@@ -92,7 +93,7 @@ std::span<const Task> all_tasks() {
       {"node-promote", organisation, dangerous, "node promote $DIR",
        {kNode, kGroup, {"weight", number, "--weight={}"}, kForce}},
       {"node-demote", organisation, dangerous, "node demote $DIR", {kNode, kGroup, kForce}},
-      {"node-remove", organisation, dangerous, "node remove $DIR", {kNode, kGroup, kForce}},
+      {"node-remove", organisation, dangerous, "node remove $DIR", {kNode, kGroup, kForceRemoval}},
       {"node-suspend", organisation, dangerous, "node suspend $DIR",
        {kNode, kGroup, {"blocks", number, "--blocks={}"}, kSaveDecision, kForce}, {"decision.txt"}},
       {"chain-start", organisation, dangerous, "chain start $DIR"},
@@ -151,9 +152,9 @@ std::span<const Task> all_tasks() {
       {"proposal-new", organisation, dangerous, "proposal new $DIR",
        {positional("change", choice, "setting governor rates threshold node remove-node deployers deployer admin "
                                      "account mint vote-computer committee-rules"),
-        list(positional("arguments")), kGroup, kForce}},
+        list(positional("arguments")), kGroup, kForceRemoval}},
       {"proposal-vote", organisation, dangerous, "proposal vote $DIR",
-       {kProposal, kGroup, {"against", flag, "--against"}, kForce}},
+       {kProposal, kGroup, {"against", flag, "--against"}, kForceRemoval}},
       {"proposal-withdraw", organisation, dangerous, "proposal withdraw $DIR", {kProposal, kGroup}},
       {"proposal-signers", organisation, dangerous, "proposal signers $SITE",
        {list(positional("signers")), {"needed", number, "--needed={}"}, kGroup}},

@@ -98,7 +98,7 @@ TEST(Task, RequiresConfirmationIfDangerous) {
 TEST(Task, EveryTaskWithForceIsDangerous) {
   for (const Task& task : all_tasks())
     for (const TaskParameter& parameter : task.parameters) {
-      if (parameter.pattern != "--force") continue;
+      if (!parameter.pattern.starts_with("--accept")) continue;
       EXPECT_EQ(task.risk, TaskRisk::dangerous) << task.name;
     }
 }

@@ -24,8 +24,8 @@ async function reloadForDenyList(operator) {
   await operator.expect(0, 'apply');
   await until('node1 disconnects node2', 30_000, async () => await peerCount() === 2);
   operator.set('node node1', { 'p2p.deny': undefined });
-  assert.match(await operator.text(1, 'apply'), /--lift 'node:/);
-  await operator.expect(0, 'apply', '--lift', `node:${denied}`);
+  assert.match(await operator.text(1, 'apply'), /--accept 'lift:node:/);
+  await operator.expect(0, 'apply', '--accept', `lift:node:${denied}`);
   await until('node1 reconnects', 60_000, async () => await peerCount() === 3);
   assert.deepEqual(await nodesOf(operator.hosts), before);
 }

@@ -26,7 +26,7 @@ async function revokeDespiteRejectionAndOldCopy(operator) {
   await first.run('grep -q "^deny = aaaa" /var/lib/hanse/*/config.ini');
   await last.run(`rm ${list}`);
   await operator.expect(0, 'apply');
-  assert.match(await backup.text(1, 'apply', '--force'), /directory is out of date[^]*--lift 'node:aaaa/);
+  assert.match(await backup.text(1, 'apply', '--accept=outage'), /directory is out of date[^]*--accept 'lift:node:aaaa/);
 }
 
 async function deployAndCutPower(hosts, sudo) {
