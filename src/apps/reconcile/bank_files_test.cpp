@@ -115,6 +115,10 @@ TEST_F(Statements, AreComparedWithThePeriod) {
 TEST_F(Statements, SplitABatchOnlyIfItsDetailsAddUp) {
   statement.is_other_dialect = true;
   EXPECT_EQ(run(statement.camt()), "matched 2:2, not_data 1:0");
+  // Credits and debits must not hide each other, so only the remainder stays a batch.
+  EXPECT_EQ(run(replaced(statement.camt(), ">2.50<", ">2.51<")),
+            "different 1:1, only_in_file 1:0, matched 1:1, not_data 1:0");
+  statement.entries[1].cents = 250;
   EXPECT_EQ(run(replaced(statement.camt(), ">2.50<", ">2.51<")), "only_in_file 1:0, only_on_chain 0:2, not_data 1:0");
   expect_text(first_row(replaced(statement.camt(), ">2.50<", ">2.51<")), "|2026-01-01|true");
 }

@@ -45,7 +45,11 @@ void extend(TimeSpan& span, std::int64_t time_ms) {
 }  // namespace
 
 CarryOver::CarryOver(const Rules& rules, StateFile file)
-    : rules_(rules), file_(std::move(file)), file_records_(rules.spool_bytes()), fingerprints_(rules.spool_bytes()) {}
+    : rules_(rules),
+      file_(std::move(file)),
+      file_records_(rules.spool_bytes()),
+      fingerprints_(rules.spool_bytes()),
+      payments_(rules.spool_bytes()) {}
 
 Result<CarryOver> CarryOver::open(const Rules& rules, const Options& options) {
   const auto& [from_ms, to_ms] = options.period;
@@ -158,6 +162,12 @@ Result<void> CarryOver::scan(Ledger& ledger, const exporter::TablePtr& table, Bl
   return scan_since(std::nullopt, {previous.last_block + 1, blocks.last});
 }
 
+Result<void> CarryOver::read_payments(const ItemVisitor& visit) {
+  for (const StoredRun& run : earlier_)
+    if (run.has_open_rows) TRY(file_.read(run, StateFile::List::payments, visit));
+  return {};
+}
+
 void CarryOver::add_file_record(Record record, std::string_view exclusion) {
   extend(times_of_interest_, record.time().first_ms);
   std::string item;
@@ -190,8 +200,10 @@ void CarryOver::add_fingerprint(Record record, std::string_view exclusion, std::
 Result<Tallies> CarryOver::merge(const History& history, const RecordVisitor& admit, Results& results) {
   Sorter sorter(rules_.sorter_bytes());
   bool has_overlap = false;
+  const bool may_repeat =
+      history.may_repeat_earlier_runs || (history.meets_earlier_run && run_.from_ms < earlier_.back().to_ms);
   for (const StoredRun& run : earlier_) {
-    if (!history.may_repeat_earlier_runs) break;
+    if (!may_repeat) break;
     if (run.file_times.last_ms < times_of_interest_.first_ms || run.file_times.first_ms > times_of_interest_.last_ms)
       continue;
     has_overlap = true;
@@ -205,7 +217,7 @@ Result<Tallies> CarryOver::merge(const History& history, const RecordVisitor& ad
     std::string_view rest = item;
     const std::string_view exclusion = unpack_text(rest);
     const Record record(rest);
-    if (has_overlap && may_be_repeated(record)) {
+    if (has_overlap && (history.has_earlier_statement || may_be_repeated(record))) {
       add_repeat_item(sorter, repeat_key(record, exclusion), RepeatItem::new_record, item);
     } else {
       add_fingerprint(record, exclusion, 1);
@@ -219,7 +231,7 @@ Result<Tallies> CarryOver::merge(const History& history, const RecordVisitor& ad
   TRY(file_.read(earlier_.back(), StateFile::List::open_rows, [&](std::string_view item) {
     const Record record(item);
     carried[record.side()] += {1, record.amount()};
-    if (history.may_repeat_earlier_runs && should_be_repeated(record)) {
+    if (may_repeat && should_be_repeated(record)) {
       add_repeat_item(sorter, record.fingerprint(), RepeatItem::carried_record, item);
     } else {
       admit(record, "");
@@ -292,7 +304,8 @@ Result<void> CarryOver::commit(Results& results, const History& history, std::st
   return file_.commit(run_, {{StateFile::List::open_rows, open_rows},
                              {StateFile::List::fingerprints, fingerprints_},
                              {StateFile::List::statements, statements},
-                             {StateFile::List::standing, standing}});
+                             {StateFile::List::standing, standing},
+                             {StateFile::List::payments, payments_}});
 }
 
 }  // namespace hanse::reconcile

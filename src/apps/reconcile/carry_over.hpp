@@ -39,6 +39,10 @@ class CarryOver {
   Result<void> scan(Ledger& ledger, const exporter::TablePtr& table, BlockRange blocks,
                     const exporter::RowVisitor& visit) const;
 
+  // Returns keeps its items here, because a payment may come back in a later run.
+  Spool& payments() { return payments_; }
+  Result<void> read_payments(const ItemVisitor& visit);
+
   void add_file_record(Record record, std::string_view exclusion);
   // Passes each added or carried record either to `admit` or to `results`. Returns the totals of the carried records.
   Result<Tallies> merge(const History& history, const RecordVisitor& admit, Results& results);
@@ -73,6 +77,7 @@ class CarryOver {
   Spool file_records_;
   TimeSpan times_of_interest_;  // covers the period and the file's rows
   Spool fingerprints_;
+  Spool payments_;
 };
 
 }  // namespace hanse::reconcile

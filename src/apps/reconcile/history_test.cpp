@@ -47,6 +47,7 @@ struct History {
   bool has_balance_rule = change == Change::chain_hides || random.chance(1, 2);
   bool has_numbers = layout <= Layout::mt940 && random.chance(1, 2);  // Otherwise the statement number is constant.
   bool is_newest_first = random.chance(1, 2);
+  bool states_order = random.chance(1, 2);
   std::vector<int> last_days = {};  // of each run
   std::vector<Statement> truth = {}, files = {};
   std::vector<Entry> chain = {};
@@ -156,8 +157,12 @@ struct History {
     if (entries.empty() && change > Change::repeat_statement) return false;
     const auto entry = entries.empty() ? entries.end() : pick(entries);
     const int hidden_id = change >= Change::alter_date ? entry->id : 0;
-    if (change == Change::alter_date && layout == Layout::running_csv && hidden_id == 1 && !has_balance_rule)
-      return false;
+    if (change == Change::alter_date && layout == Layout::running_csv && !has_balance_rule) {
+      if (hidden_id == 1) return false;
+      states_order = true;  // Otherwise the rows could be another true history, read from the other end.
+    }
+    // Without a mark, a return with the wrong sign is a payment like any other.
+    if (change == Change::flip_sign && layout >= Layout::ofx && entry->undo != Entry::Undo::none) return false;
     if (change == Change::drop_row) entries.erase(entry);
     if (change == Change::repeat_row) entries.insert(entry, Entry(*entry));
     if (change == Change::alter_amount) entry->cents *= 10;
@@ -247,6 +252,8 @@ struct History {
     std::string text = kStatementRules + layout_rules(layout) +
                        "[reconcile]\nstate=state\n[match.all]\nkeys=ref,amount\nambiguous=pair\n";
     const bool is_table = layout >= Layout::running_csv;
+    if (layout == Layout::running_csv && states_order)
+      text += is_newest_first ? "[file]\norder=newest_first\n" : "[file]\norder=oldest_first\n";
     if (filter == Filter::credits) text += "[file.only]\namount >= 0\n";
     if (filter == Filter::only_payments)
       text += is_table ? "[file.only]\nStatus=settled\n" : "[file.only]\ntype ~= TRF|195|495|XFER\n";
@@ -327,7 +334,10 @@ class Histories : public testing::Test {
       // A series starts with its first run, so a later run cannot answer for an earlier period.
       if (texts.empty() && run == 0) return;
       if (texts.empty()) continue;
-      const auto summary = reconcile(history, run, texts, ledger);
+      auto summary = reconcile(history, run, texts, ledger);
+      const auto asks_for_order = [](const std::string& note) { return note.contains("Set [file] order"); };
+      if (summary && std::ranges::any_of(summary->notes, asks_for_order) && !std::exchange(history.states_order, true))
+        summary = reconcile(history, run, texts, ledger);
       const Verdict found = summary && summary->is_clean() ? Verdict::clean : Verdict::not_clean;
       const Verdict expected = history.verdict(run);
       transcript_ += summary ? fmt::format("=> {} {}\n", describe_outcome(*summary), fmt::join(summary->notes, "\n   "))

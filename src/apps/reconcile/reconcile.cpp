@@ -4,6 +4,7 @@
 
 #include <filesystem>
 
+#include "apps/reconcile/accounts/coverage.hpp"
 #include "apps/reconcile/carry_over.hpp"
 #include "apps/reconcile/matching/accepted_rows.hpp"
 #include "apps/reconcile/matching/matcher.hpp"
@@ -84,8 +85,8 @@ class Reconciliation {
     for (const MatchRule& rule : rules_.matches)
       if ((rule.has_date_key || rule.time_tolerance_ms) && rules_.time.file_column.empty())
         return fail(Code::bad_config,
-                    "[match.{}] uses times, but the file is not a recognised bank statement and the rules have no "
-                    "[time] section; check the file with --preview, or add the section",
+                    "[match.{}] uses times, but the file is not a recognised bank statement and the rules name no "
+                    "date column; check the file with --preview, or set [time] file",
                     rule.name);
     period_.from_ms = TRY(parse_bound(request_.from, rules_.zone, false));
     period_.to_ms = TRY(parse_bound(request_.to, rules_.zone, true));
@@ -164,14 +165,16 @@ class Reconciliation {
     // With a state file, a row dated after the period must carry over, because the next file may not repeat it.
     Period compared = state_ ? Period{.from_ms = state_->start_ms()} : period_;
     if (rules_.time.includes_outside_period) compared = {};
-    history_ =
-        TRY(files.read({chain.has_intact_long_ids(), compared, period_.to_ms, visit, visit_other}, visit_repeated));
+    Returns::Memory payments;
+    if (state_) payments = {&state_->payments(), std::bind_front(&CarryOver::read_payments, &*state_)};
+    history_ = TRY(files.read({chain.has_intact_long_ids(), compared, period_.to_ms, visit, visit_other},
+                              Returns(rules_, payments), visit_repeated));
     CHECK(summary_.read[kFile].rows == files.row_count());
     summary_.file_format = files.describe_formats();
     summary_.add(files.caveats());
     summary_.add(chain.caveats());
     summary_.add(history_.caveats);
-    check_statement_days(history_.stated_days);
+    summary_.add(check_coverage(history_, rules_, period_, dated_row_count_ > 0));
     if (rules_.amount.chain_column.empty())
       summary_.notes.emplace_back("The rules have no [amount], so amounts are not compared.");
     else if (rules_.amount.checks_decimals) TRY(check_decimals(chain));
@@ -197,21 +200,6 @@ class Reconciliation {
     return {};
   }
 
-  // Many banks send no statement for a day without entries, so statements may cover only a part of the period.
-  void check_statement_days(const DaySpan& covered) {
-    if (covered.is_empty()) return;
-    const std::int64_t start_ms = covered.in_zone(rules_.zone).first_ms,
-                       end_ms = covered.in_zone(rules_.zone).last_ms + 1;
-    const std::int64_t from_ms = period_.from_ms.value_or(start_ms), to_ms = period_.to_ms.value_or(end_ms);
-    const std::string days = covered.to_text();
-    if ((end_ms <= from_ms || start_ms >= to_ms) && dated_row_count_ == 0)
-      summary_.add(
-          {.doubts = {"the statements cover " + days + ", which is outside the period. Check --from and --to."}});
-    else if (start_ms > from_ms || end_ms < to_ms)
-      summary_.notes.push_back("The statements cover only " + days +
-                               ", so the bank's entries on other days are unknown.");
-  }
-
   void add_record(Record record, std::string_view exclusion) {
     summary_.read[record.side()] += {1, record.amount()};
     if (exclusion == kOutsidePeriod) ++outside_period_count_;
@@ -232,7 +220,7 @@ class Reconciliation {
     proof.complete_bridge();
     std::string lasting_doubt = summary_.first_doubt;
     if (results_.total_of(RowClass::wrong_total)[kFile].rows > 0) lasting_doubt = "a total or a balance was wrong.";
-    if (rules_.balance) proof.compare_balances(state_ ? state_->accepted() : Amount());
+    if (rules_.balance) proof.compare_balances(period_, state_ ? state_->accepted() : Amount());
     if (state_ && !state_->carried_doubt().empty()) summary_.add({.doubts = {state_->carried_doubt()}});
     return lasting_doubt;
   }

@@ -85,6 +85,8 @@ FileOptions read_file_options(const ConfigSection& section) {
   if (!options.sheets.empty() && !options.read.sheet.empty()) section.reject("sheets", "set either sheet or sheets");
   static constexpr std::string_view kOverlaps[] = {"report", "skip", "keep"};
   read_choice<FileOptions::Overlap>(section, "overlap", kOverlaps, options.overlap);
+  static constexpr std::string_view kOrders[] = {"oldest_first", "newest_first"};
+  read_choice<FileOptions::Order>(section, "order", kOrders, options.order);
   options.ignored_rows = read_pattern(section, "ignore", "(?i)");
   options.checks_numbers = section.flag("check_numbers", true);
   options.checks_returns = section.flag("check_returns", true);
@@ -175,8 +177,7 @@ TimeRule read_time_rule(const ConfigSection& section) {
   return rule;
 }
 
-std::optional<BalanceRule> read_balance_rule(const ConfigSection& section, const AmountRule& amount) {
-  if (section.keys().empty()) return std::nullopt;
+BalanceRule read_balance_rule(const ConfigSection& section, const AmountRule& amount) {
   const auto read_address = [&](std::string_view key) {
     const std::string text = section.text(key);
     const auto address = fixed_from_hex<Address::kSize>(text);
@@ -184,13 +185,15 @@ std::optional<BalanceRule> read_balance_rule(const ConfigSection& section, const
     return address ? to_hex0x(*address) : "";
   };
   BalanceRule rule{{read_address("token"), read_address("account")}};
-  if (rule.chain.token.empty() && rule.chain.account.empty()) section.reject("token", "set token, account or both");
+  if (rule.chain.token.empty() && rule.chain.account.empty())
+    section.reject("token", "is required, unless account is set");
   if (amount.chain_column.empty() || amount.sign == AmountRule::Sign::ignore)
     section.reject("token", "[balance] needs an [amount] section without sign = ignore");
   if (const auto offset = Amount::parse(section.text("offset", "0"))) rule.offset = *offset;
   else section.reject("offset", "expected a number such as -1234.5");
   for (const std::string& account : section.list("file_accounts", ListItems::names))
     rule.file_accounts.insert(fold_text(account));
+  rule.checks_dates = section.flag("check_dates", true);
   return rule;
 }
 
@@ -235,14 +238,17 @@ std::vector<Condition> read_conditions(const ConfigSection& amount, const std::s
     }
     for (const std::string& key : keys) conditions.push_back(read_condition(section, effect, key, chain_amount));
   }
-  const std::string key = side + "_negative_if";
-  if (const std::string text = amount.text(key); !text.empty()) {
+  const auto read_mark = [&](const std::string& key, Condition::Effect effect) {
+    const std::string text = amount.text(key);
+    if (text.empty()) return;
     const auto parts = split_list(text, '=');
     const auto values = parse_list(parts.back(), ListItems::values);
     if (parts.size() != 2) amount.reject(key, "expected COLUMN = VALUE");
     else if (!values) amount.reject(key, values.error().text);
-    else conditions.push_back(make_condition(Condition::Effect::make_negative, parts[0], *values));
-  }
+    else conditions.push_back(make_condition(effect, parts[0], *values));
+  };
+  read_mark(side + "_negative_if", Condition::Effect::make_negative);
+  if (chain_amount == nullptr) read_mark("unbooked_if", Condition::Effect::mark_unbooked);
   for (const Condition& condition : conditions)
     if (condition.columns.size() > kConditionCountMax || std::ranges::count(condition.columns, "") > 0)
       amount.record(fail(Code::bad_config, "a condition on the {} needs 1 to {} column names, separated by |", side,
@@ -373,7 +379,8 @@ Result<Rules> read_rules(ConfigFile& config, const std::string& directory) {
   rules.table = config.text_or("chain", "table", "token_transfers");
   rules.amount = read_amount_rule(amount);
   rules.time = read_time_rule({config, "time", status});
-  rules.balance = read_balance_rule({config, "balance", status}, rules.amount);
+  if (std::ranges::count(config.sections(), "balance") > 0)
+    rules.balance = read_balance_rule({config, "balance", status}, rules.amount);
   rules.file_conditions = read_conditions(amount, "file", nullptr);
   rules.chain_conditions = read_conditions(amount, "chain", &rules.amount);
   TRY(status);

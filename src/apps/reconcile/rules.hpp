@@ -22,6 +22,7 @@ constexpr std::size_t kFieldCountMax = 16;
 
 struct FileOptions {
   enum class Overlap : std::uint8_t { report, skip, keep };
+  enum class Order : std::uint8_t { oldest_first, newest_first };
 
   tabular::ReadOptions read;
   bool has_header = true;
@@ -33,6 +34,7 @@ struct FileOptions {
   std::vector<std::string> sheets;  // If there are any, they replace read.sheet.
   std::string members;              // a wildcard pattern for the files in a ZIP archive
   Overlap overlap = Overlap::report;
+  std::optional<Order> order;
   std::shared_ptr<const re2::RE2> ignored_rows;  // shared by copies of the rules
   bool checks_numbers = true;
   bool checks_returns = true;
@@ -46,7 +48,7 @@ Result<void> set_file_option(FileOptions& options, std::string_view key, const s
 
 // True for a row in which any of the columns passes the test.
 struct Condition {
-  enum class Effect : std::uint8_t { require, exclude, make_negative };
+  enum class Effect : std::uint8_t { require, exclude, make_negative, mark_unbooked };
   enum class Test : std::uint8_t { equals, at_least, at_most, matches };
 
   Effect effect = Effect::require;
@@ -130,6 +132,7 @@ struct BalanceRule {
   BalanceQuery chain;
   Amount offset;
   std::set<std::string> file_accounts;  // folded; empty for all
+  bool checks_dates = true;
 };
 
 struct Rules {

@@ -44,8 +44,8 @@ struct Statement {
 
 // Histories cross the turn of the year, because MT940's booking dates have no year.
 inline std::string iso_date(int day) {
-  using namespace std::chrono;
-  const year_month_day date(sys_days(2025y / December / 29) + days(day));
+  constexpr std::chrono::sys_days kFirst(std::chrono::year(2025) / 12 / 29);
+  const std::chrono::year_month_day date(kFirst + std::chrono::days(day));
   return fmt::format("{}-{:02}-{:02}", int{date.year()}, unsigned{date.month()}, unsigned{date.day()});
 }
 

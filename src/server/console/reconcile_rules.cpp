@@ -17,7 +17,7 @@ constexpr std::size_t kRulesBytesMax = 256u << 10, kSectionCountMax = 200;
 constexpr std::pair<std::string_view, std::string_view> kAllowedKeys[] = {
     {"reconcile", "time_zone memory_mib"},
     {"file",
-     "format encoding separator widths sheet sheets members overlap opening_labels closing_labels header_row "
+     "format encoding separator widths sheet sheets members overlap order opening_labels closing_labels header_row "
      "footer_rows total_labels ignore check_numbers check_returns separate_accounts"},
     {"file.only", "*"},
     {"file.except", "*"},
@@ -32,10 +32,10 @@ constexpr std::pair<std::string_view, std::string_view> kAllowedKeys[] = {
     {"field.", "file chain file_pattern lookup normalize decimals decimal_separator check_damage"},
     {"amount",
      "file chain credit debit debit_sign decimals check_decimals decimal_separator file_decimals overpunch currency "
-     "file_currency fee fee_sign balance sign file_negative_if chain_negative_if"},
+     "file_currency fee fee_sign balance sign file_negative_if chain_negative_if unbooked_if"},
     {"time", "file file_time chain date_format date_pattern outside_period"},
     {"match.", "keys compare group amount_tolerance time_tolerance ambiguous"},
-    {"balance", "token account offset file_accounts"},
+    {"balance", "token account offset file_accounts check_dates"},
     {"accepted", "*"},
 };
 

@@ -28,12 +28,12 @@ TEST(ReconcileRules, MayFilterOnAColumnOfAnyName) {
 }
 
 TEST(ReconcileRules, CannotHideTheNodesSource) {
-  using namespace std::string_literals;
+  using std::string_literals::operator""s;
   for (const char* padding : {"", " "}) EXPECT_FALSE(confine("\xef\xbb\xbf#\0"s + padding)) << padding;
 }
 
 TEST(ReconcileRules, NameNoOtherFile) {
-  using namespace std::string_view_literals;
+  using std::string_view_literals::operator""sv;
   for (const auto& [text, advice] : std::initializer_list<std::pair<std::string_view, std::string_view>>{
            {"[reconcile]\nstate = books.db", "carry rows over"},
            {"[reconcile]\rstate = books.db", "carry rows over"},

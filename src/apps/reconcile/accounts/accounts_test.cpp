@@ -47,6 +47,51 @@ TEST_F(Accounts, AreTracedInTheOrderOfTheirDays) {
   EXPECT_FALSE(is_clean(monday + mt940(2, 7, 500, 0, {"D500,NTRFSWEEP"}), credits));
 }
 
+TEST_F(Accounts, CountAStatementOfAnEarlierRunOnce) {
+  const std::string swept = mt940(1, 5, 0, 0, {"C100,NTRFA", "D100,NTRFSWEEP"});
+  ledger.payments.push_back({"A", "10000", "2026-01-06T12:00Z"});
+  EXPECT_TRUE(is_clean_on(5, swept, credits));
+  EXPECT_FALSE(is_clean_on(6, swept, credits));
+}
+
+TEST_F(Accounts, MayOverlapOnADayThatAddsUpToZero) {
+  ledger.payments.push_back({"A", "10000", "2026-01-05T13:00Z"});
+  const std::string rows = "date,reference,amount,saldo\n2026-01-05,A,100,100\n2026-01-05,X,-100,0\n";
+  request.more_files = {path("later.csv")};
+  std::ofstream(request.more_files[0]) << rows << "2026-01-06,Y,-1,-1\n";
+  const std::string rules = credits + "[time]\nfile=date\n[amount]\nbalance=saldo\n[file]\norder=oldest_first\n";
+  EXPECT_FALSE(is_clean(rows, rules));
+  EXPECT_FALSE(is_clean(rows, rules + "overlap=skip"));
+  ledger.payments.pop_back();
+  EXPECT_TRUE(is_clean(rows, rules + "overlap=skip"));
+}
+
+TEST_F(Accounts, NeedACurrentBalanceToBackATokenAndAStatementIfAFilterNamesThem) {
+  std::string other = mt940(1, 6, 0, 0);
+  other.replace(other.find(":25:K"), 5, ":25:L");
+  EXPECT_TRUE(is_clean_on(5, monday, balance));
+  EXPECT_FALSE(is_clean_on(6, other, balance));
+  EXPECT_TRUE(is_clean_on(6, other, balance + "check_dates=false"));
+  request = {};
+  ledger.payments.clear();
+  EXPECT_FALSE(is_clean(monday, "[file.only]\naccount=L"));
+}
+
+TEST_F(Accounts, OfATableCloseWithAStatedBalanceInTheTokensCurrency) {
+  const std::string rules = balance + "[file.only]\nkind=in\n[amount]\nbalance=saldo\ncurrency=EUR\n";
+  const std::string rows = "reference,amount,kind,saldo,currency\nA,100,in,100,EUR\n";
+  EXPECT_TRUE(is_clean(rows + "B,70,other,70,USD\n", rules));
+  EXPECT_FALSE(is_clean(rows + "B,-70,out,30,EUR\nC,70,pending,,EUR\n", rules));
+  EXPECT_TRUE(is_clean(rows + "C,70,pending,,EUR\n", rules + "unbooked_if=kind=pending"));
+}
+
+TEST_F(Accounts, DoNotLetAReturnFollowALaterPayment) {
+  ledger.payments.clear();
+  const std::string rules = "[file.except]\ntype=NCHG\n";
+  EXPECT_TRUE(is_clean(mt940(1, 5, 0, 9, {"C9,NCHGA"}) + mt940(2, 7, 9, 0, {"RC9,NTRFA"}), rules));
+  EXPECT_FALSE(is_clean(mt940(1, 5, 9, 0, {"RC9,NTRFA"}) + mt940(2, 7, 0, 9, {"C9,NCHGA"}), rules));
+}
+
 TEST_F(Accounts, AreTracedByTheirBalancesWithinADay) {
   const std::string out = mt940(1, 5, 100, 30, {"D70,NTRFX"}), more = mt940(1, 5, 30, 10, {"D20,NTRFY"});
   EXPECT_TRUE(is_clean(more + monday + out, credits));

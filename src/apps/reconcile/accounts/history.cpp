@@ -86,7 +86,9 @@ void remove_idle_statements(std::vector<Statement>& statements) {
   for (const Statement& statement : statements)
     if (!is_idle(statement))
       balances.insert({statement.is_carried ? statement.closing : statement.opening, statement.closing});
-  std::erase_if(statements, [&](const Statement& one) { return is_idle(one) && balances.contains(one.opening); });
+  std::erase_if(statements, [&](const Statement& one) {
+    return is_idle(one) && (one.opening ? balances.contains(one.opening) : !balances.empty());
+  });
 }
 
 // Numbers may also be constant, or start again.
@@ -94,6 +96,10 @@ bool skips_number(const Statement& previous, const Statement& next) {
   if (!previous.number || !next.number || previous.series != next.series) return false;
   if (*next.number == *previous.number) return next.page > std::max<std::int64_t>(previous.page + 1, 1);
   return *next.number > 1 && *next.number != *previous.number + 1;
+}
+
+bool is_numbered_next(const Statement& previous, const Statement& next) {
+  return next.page > std::max<std::int64_t>(previous.page, 1) || (previous.number && next.number > previous.number);
 }
 
 class Tracer {
@@ -111,7 +117,12 @@ class Tracer {
     remove_copies(statements);
     remove_idle_statements(statements);
     order_statements(statements);
-    history.may_repeat_earlier_runs |= !statements.front().is_carried;
+    const auto is_older = [&](const Statement& one) {
+      return has_carried && one.closing && !one.days.is_empty() && one.days.last < account_.latest.days.last;
+    };
+    history.has_earlier_statement |= has_carried && !statements.front().is_carried;
+    history.has_earlier_statement |= std::ranges::any_of(statements, is_older);
+    history.may_repeat_earlier_runs |= history.has_earlier_statement;
     const Statement* first = nullptr;
     for (std::size_t i = 0; i < statements.size(); ++i) {
       Statement& next = statements[i];
@@ -150,9 +161,13 @@ class Tracer {
           add_doubt(history.caveats.doubts,
                     statement.name + " occurs twice in one file, and both copies are counted. Remove one.");
       }
+      const std::uint64_t entry_count = statement.entry_count;
+      const bool is_identified = statement.has_stated_days || statement.closing;
       const auto [original, is_new] = is_carried.emplace(statement.digest, statement.is_carried);
       if (is_new) distinct.push_back(std::move(statement));
-      else if (statement.entry_count > 0) mark_overlap(original->second);
+      if (is_new || entry_count == 0) continue;
+      mark_overlap(original->second);
+      history.has_earlier_statement |= original->second && is_identified;
     }
     statements = std::move(distinct);
   }
@@ -186,6 +201,12 @@ class Tracer {
       next.closing = Amount(*previous.closing) += next.movement;
     }
     if (!follows) mark_overlap(previous.is_carried || next.is_carried);
+    if (follows && !next.has_stated_days && next.earliest_place < previous.latest_place)
+      add_doubt(history.caveats.doubts, std::string(kMisdatedRow));
+    if (previous.booking_days.last >= next.booking_days.first && !is_numbered_next(previous, next)) {
+      history.meets_earlier_run |= previous.is_carried;
+      history.may_overlap |= !previous.is_carried && previous.source != next.source;
+    }
     const bool skips_days = follows && next.lists_every_day && !share_days && next.days.first > previous.days.last + 1;
     if (options_.checks_numbers && (skips_days || ((follows || !next.opening) && skips_number(previous, next))))
       add_doubt(
@@ -214,7 +235,6 @@ History trace_accounts(std::vector<Statement> statements, const FileOptions& opt
   for (Statement& statement : statements) {
     if (statement.is_carried && options.has_separate_accounts) continue;
     if (!statement.is_carried) complete_statement(statement);
-    if (!statement.is_carried && statement.has_stated_days) history.stated_days.extend(statement.days);
     open_pages += statement.open_pages;
     auto& account =
         accounts[{statement.account, statement.currency, options.has_separate_accounts ? accounts.size() : 0}];

@@ -4,7 +4,8 @@
 // for every format: balances, days, numbers and pages, as far as both statements have them.
 //
 // Statements that follow each other share no entry, however alike their rows are. Only if they may overlap does a run
-// look for repeated rows, and the bridge must then show that exactly those rows explain the balances.
+// look for repeated rows, and the bridge must then show that exactly those rows explain the balances. Balances that
+// meet do not rule out an overlap on a day with entries in both statements, because these may add up to zero.
 #pragma once
 
 #include "apps/reconcile/accounts/statement.hpp"
@@ -24,10 +25,11 @@ struct Account {
 
 struct History {
   std::vector<Account> accounts;
-  DaySpan stated_days;
   bool is_checked = true;                // True if stated balances enclose the entries of every account.
   bool may_overlap = false;              // True if the run's statements may share entries.
   bool may_repeat_earlier_runs = false;  // True if they may share entries with earlier runs.
+  bool has_earlier_statement = false;    // True if a statement is known to be of an earlier run's time.
+  bool meets_earlier_run = false;        // True if they share entries with it only if the periods overlap.
   std::vector<std::string> breaks;       // Doubts about balances, which only repeated rows can explain.
   Caveats caveats;
 };

@@ -26,6 +26,10 @@ struct DaySpan {
   static std::string day_text(std::int64_t day) { return TimeZone().format(DaySpan{day, day}.in_zone({})); }
 };
 
+constexpr std::string_view kMisdatedRow =
+    "a row is dated outside the period, but the balances show that it was booked at another time. Name the booking "
+    "date in [time] file, or set outside_period = include.";
+
 struct Statement {
   std::string account, currency;  // empty for a table
   std::string name;               // for messages
@@ -35,6 +39,8 @@ struct Statement {
   // A page that announces page N adds N, and that page subtracts N. A run's sum is zero if no page is missing.
   std::int64_t open_pages = 0;
   DaySpan days;  // Those of the entries, unless the statement states its own.
+  DaySpan booking_days;                       // of the entries that have one
+  int earliest_place = 1, latest_place = -1;  // of the entries' dates: before (-1), in (0) or after (1) the period
   bool has_stated_days = false;
   bool lists_every_day = false;  // True if the next statement must start by the day after this one.
   std::optional<Amount> opening, closing;

@@ -2,6 +2,7 @@
 // Copyright the Hanse authors
 #include "apps/reconcile/report/balance_proof.hpp"
 
+#include "apps/reconcile/accounts/coverage.hpp"
 #include "base/text_encoding.hpp"
 
 namespace hanse::reconcile {
@@ -50,8 +51,7 @@ void BalanceProof::complete_bridge() const {
   if (std::ranges::count_if(history.accounts, std::mem_fn(&Account::statement_count)) > 1)
     summary.notes.emplace_back(
         "The statements are of several accounts. A payment into the wrong one matches, unless a filter or a field "
-        "names "
-        "the column account.");
+        "names the column account.");
   const bool has_repeats = results.repeated().rows > 0 || results.total_of(RowClass::already_reconciled) != Tallies() ||
                            results.total_of(RowClass::withdrawn) != Tallies();
   const bool is_explained = balances[kFile] && bridge.unexplained == Amount();
@@ -64,12 +64,13 @@ void BalanceProof::complete_bridge() const {
                      bridge.unexplained.to_text())}});
 }
 
-void BalanceProof::compare_balances(const Amount& accepted_earlier) const {
+void BalanceProof::compare_balances(const Period& period, const Amount& accepted_earlier) const {
   const BalanceRule rule = rules.balance.value_or(BalanceRule());
   const Amount later = oriented(rules, results.excluded_after_period());
   BalanceComparison balance{.file = -later, .chain = chain.value_or(Balances()).closing, .offset = rule.offset};
   std::set<std::string> missing = rule.file_accounts;
-  std::set<std::string> currencies;
+  std::set<std::string> currencies, names;
+  std::string stale;
   bool is_stated = true;
   for (const Account& account : history.accounts) {
     const std::string name = fold_text(account.latest.account);
@@ -78,16 +79,21 @@ void BalanceProof::compare_balances(const Amount& accepted_earlier) const {
     if (!rules.amount.currency.empty() && !currency.empty() && currency != rules.amount.currency) continue;
     missing.erase(name);
     currencies.insert(currency);
-    is_stated &= account.latest.is_closing_stated;
+    is_stated &= account.latest.is_closing_stated && (name.empty() || names.insert(name).second);
+    if (rule.checks_dates && !has_current_balance(account, rules.zone, period)) stale = account.name();
     balance.file += account.latest.closing.value_or(Amount());
   }
   if (!is_stated || !missing.empty() || currencies.size() != 1) {
     summary.add(
         {.doubts = {
-             "[balance] needs a closing balance for each of its accounts, all in one currency. Check "
+             "[balance] needs one closing balance for each of its accounts, all in one currency. Check "
              "file_accounts and [amount] currency; for a table, set [amount] balance or [file] closing_labels."}});
     return;
   }
+  if (!stale.empty())
+    summary.add({.doubts = {fmt::format("the balance of {} is older than the period. Add its statement, or set "
+                                        "[balance] check_dates = false if the bank sends none without entries.",
+                                        stale)}});
   Amount open_items = accepted_earlier;
   for (const auto& [row_class, lines, sides] : results.totals())
     if (is_difference(row_class) || row_class == RowClass::accepted) open_items += sides[kFile].sum - sides[kChain].sum;

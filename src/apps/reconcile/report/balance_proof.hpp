@@ -19,7 +19,7 @@ struct BalanceProof {
   // Adds the bridge, and a doubt unless the file's rows explain its balances.
   void complete_bridge() const;
   // Adds a doubt unless the open and accepted rows explain the difference between the two closing balances.
-  void compare_balances(const Amount& accepted_earlier) const;
+  void compare_balances(const Period& period, const Amount& accepted_earlier) const;
 };
 
 }  // namespace hanse::reconcile

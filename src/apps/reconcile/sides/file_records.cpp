@@ -17,7 +17,7 @@ class FileRecordReader {
         currencies_(currencies),
         returns_(returns),
         draft_(kFile, rules.fields.size(), options.period_end_ms.value_or(0)) {
-    if (file.statements.empty()) file.statements.emplace_back();
+    if (file.statements.empty()) file.statements.push_back({.last_row = UINT64_MAX});
   }
 
   void read(std::string_view item) {
@@ -38,7 +38,12 @@ class FileRecordReader {
   Caveats finish() {
     report_closing_balance(balances_.explain_lines());
     Caveats caveats;
-    if (!tabular::is_statement(file_.info.format)) balances_.finish(rules_, statement(), caveats);
+    if (!tabular::is_statement(file_.info.format)) finish_table(caveats);
+    if (unplaced_row_ > 0)
+      caveats.doubts.push_back(fmt::format(
+          "row {} is dated after the period, but may have been booked in it, so the period's closing balance is "
+          "unknown. Use the booking date in [time] file, or end the period with the statement.",
+          unplaced_row_));
     for (const auto& [path, count] : unknown_value_counts_)
       caveats.notes.push_back(fmt::format("Values that the lookup table {} lacks: {}.", path, count));
     return caveats;
@@ -70,16 +75,44 @@ class FileRecordReader {
     options_.visit_other(is_wrong ? RowClass::wrong_total : RowClass::not_data, draft_.finish(), row_.text);
   }
 
+  void finish_table(Caveats& caveats) {
+    const bool is_alone = !rules_.balance && rules_.state_path.empty() && options_.source_name.empty();
+    const auto closing = balances_.finish(rules_, is_alone, caveats);
+    if (!closing || !rules_.file.opening_labels.empty()) return;
+    statement().closing = closing;
+    statement().is_closing_stated = true;
+  }
+
+  // Each pair of an opening and a closing line is a statement.
+  void add_balance(bool is_closing, const Amount& balance) {
+    const auto time = rules_.time.parse(row_.cells[SavedRow::kTime], file_.date_format);
+    const std::size_t index =
+        balances_.add_line(is_closing, balance, time ? std::optional(time->local_ms / kDayMs) : std::nullopt);
+    if (index == file_.statements.size()) {
+      const std::string name = fmt::format("the part from row {}{}{}", row_.number,
+                                           options_.source_name.empty() ? "" : " of ", excerpt(options_.source_name));
+      // Without dates, equal rows are no sign of a copy.
+      file_.statements.push_back(
+          {.name = name, .digest = rules_.time.file_column.empty() ? index : 0, .last_row = UINT64_MAX});
+      statement_index_ = index;
+    }
+    Statement& pair = file_.statements[index];
+    (is_closing ? pair.closing : pair.opening) = balance;
+    (is_closing ? pair.is_closing_stated : pair.is_opening_stated) = true;
+  }
+
   // The closing balance may precede the movements, so the last one is reported at the end of the file.
   void read_balance_line() {
     const bool is_closing = row_.kind == SavedRow::Kind::closing_balance;
     auto balance = row_.cells[SavedRow::kBalance].text.empty() ? read_amount() : read_money(SavedRow::kBalance, "");
-    if (!balance) {
-      report_other(RowClass::wrong_total, "the balance is not a number");
+    if (balance) check_currencies();
+    if (!balance || row_.marks.is_unbooked) {
+      report_other(RowClass::wrong_total,
+                   balance ? "the balance is in another currency" : "the balance is not a number");
       return;
     }
     if (row_.marks.is_negative && row_.cells[SavedRow::kBalance].text.empty()) balance = -balance->abs();
-    balances_.add_line(is_closing, *balance);
+    add_balance(is_closing, *balance);
     if (!is_closing) {
       report_other(RowClass::not_data, "opening balance");
       return;
@@ -122,7 +155,11 @@ class FileRecordReader {
   }
 
   void check_currency(std::string_view currency) {
-    if (!currencies_.is_expected(currency)) draft_.reject("currency", currency, rules_.amount.currency);
+    if (!currencies_.is_expected(currency)) {
+      draft_.reject("currency", currency, rules_.amount.currency);
+      // A table's balances are those of one account in the expected currency.
+      row_.marks.is_unbooked |= !tabular::is_statement(file_.info.format);
+    }
     if (row_.exclusion.empty()) currencies_.add(currency);
   }
 
@@ -160,7 +197,7 @@ class FileRecordReader {
       currency_cell_ = cell;
       cell_currency_ = currencies_in_cell(cell);
     }
-    for (std::size_t i = 0; i <= SavedRow::kFee; ++i)
+    for (std::size_t i = 0; i <= SavedRow::kBalance; ++i)
       if (row_.cells[i].type == tabular::CellType::text)
         check_amount_currency(currencies_in_amount(row_.cells[i].text));
     check_currency(cell_currency_);
@@ -290,9 +327,11 @@ class FileRecordReader {
     if (!row_.unit.empty()) check_unit(amount);
     if (!rules_.amount.fee_column.empty()) amount = amount - read_fee();
     const bool has_balance = !row_.cells[SavedRow::kBalance].text.empty();
-    balances_.add_movement(row_.number, amount,
-                           has_balance ? read_money(SavedRow::kBalance, rules_.amount.balance_column) : std::nullopt);
-    if (!row_.marks.is_unbooked) statement().movement += amount;
+    if (!row_.marks.is_unbooked) {
+      balances_.add_movement(row_.number, amount,
+                             has_balance ? read_money(SavedRow::kBalance, rules_.amount.balance_column) : std::nullopt);
+      statement().movement += amount;
+    }
     if (rules_.amount.sign == AmountRule::Sign::reverse) amount = -amount;
     const bool drops_sign = rules_.amount.sign == AmountRule::Sign::ignore && amount.is_negative();
     if (drops_sign) draft_.flags |= kSignDropped;
@@ -320,29 +359,40 @@ class FileRecordReader {
       return true;
     }
     const std::int64_t day = time->local_ms / kDayMs;
-    const TimeSpan booked = booking_time(day, draft_.time.emplace(time->in_zone(rules_.zone)));
-    if (!statement().has_stated_days) statement().days.add(day);
-    balances_.add_day(day);
-    if (booked.first_ms >= options_.period_end_ms.value_or(INT64_MAX)) draft_.flags |= kAfterPeriod;
-    return booked.last_ms >= options_.compared.from_ms.value_or(INT64_MIN) &&
-           booked.first_ms < options_.compared.to_ms.value_or(INT64_MAX);
+    const TimeSpan booked = booked_ = booking_time(day, draft_.time.emplace(time->in_zone(rules_.zone)));
+    const std::int64_t end_ms = options_.period_end_ms.value_or(INT64_MAX);
+    if (booked.first_ms >= end_ms) draft_.flags |= kAfterPeriod;
+    const int place = static_cast<int>(booked.first_ms >= options_.compared.to_ms.value_or(INT64_MAX)) -
+                      static_cast<int>(booked.last_ms < options_.compared.from_ms.value_or(INT64_MIN));
+    if (row_.marks.is_unbooked) return place == 0;
+    balances_.add_time(time->local_ms, place);
+    Statement& own = statement();
+    own.earliest_place = std::min(own.earliest_place, place);
+    own.latest_place = std::max(own.latest_place, place);
+    if (!own.has_stated_days) own.days.add(day);
+    if (!own.has_stated_days || row_.marks.has_booking_date) own.booking_days.add(day);
+    else if (rules_.balance && place > 0 && own.days.in_zone(rules_.zone).first_ms < end_ms)
+      unplaced_row_ = row_.number;
+    return place == 0;
   }
 
   void read_data() {
     ++data_rows_;
-    if (row_.marks.is_unbooked) draft_.flags |= kUnbooked;
     check_currencies();
     if (const auto amount = read_amount()) set_amount(*amount);
+    if (row_.marks.is_unbooked) draft_.flags |= kUnbooked;
+    booked_ = {0, INT64_MAX};
     const bool is_in_period = rules_.time.file_column.empty() || read_time();
     for (std::size_t field = 0; field < rules_.fields.size(); ++field) read_field(field);
     const Record record = draft_.finish();
     if (const std::string_view amount = record.amount_text(); amount.contains('.'))
       fraction_digits_ = std::max(fraction_digits_, static_cast<int>(amount.size() - amount.find('.') - 1));
-    ++statement().entry_count;
+    if (!row_.marks.is_unbooked) ++statement().entry_count;
     statement().digest += record.fingerprint();
-    if (!row_.marks.is_reversal && !row_.marks.is_unbooked) returns_.add_payment(record, row_.exclusion, is_in_period);
+    if (!row_.marks.is_reversal && !row_.marks.is_unbooked)
+      returns_.add_payment(record, booked_, !row_.exclusion.empty(), is_in_period);
     if (row_.marks.is_reversal && is_in_period && row_.exclusion.empty())
-      returns_.add_return(record, row_.marks.is_excluded_alone);
+      returns_.add_return(record, booked_, row_.marks.is_excluded_alone);
     else options_.visit_data(record, is_in_period ? row_.exclusion : kOutsidePeriod);
   }
 
@@ -362,6 +412,8 @@ class FileRecordReader {
   RunningSum section_;  // since the last total that a data row follows
   bool has_section_ended_ = false;
   Amount debit_;  // of the row that read_amount() read last; positive unless it is a reversal
+  TimeSpan booked_;                 // when the current row can have been booked
+  std::uint64_t unplaced_row_ = 0;  // a row that may belong to the balance at the end of the period, or not
   std::uint64_t data_rows_ = 0;
   int fraction_digits_ = 0;
 };

@@ -79,7 +79,7 @@ void FileSide::add_caveats(const FileSource& source, const Caveats& caveats) {
   for (const std::string& doubt : caveats.doubts) caveats_.doubts.push_back(prefix + doubt);
 }
 
-Result<History> FileSide::read(FileRecordOptions options, const RecordVisitor& visit_repeated) {
+Result<History> FileSide::read(FileRecordOptions options, Returns returns, const RecordVisitor& visit_repeated) {
   const RecordVisitor visit = options.visit_data;
   const FieldSet intact_on_chain = options.truncated_ids;
   Sorter records(rules_.sorter_bytes());
@@ -98,7 +98,6 @@ Result<History> FileSide::read(FileRecordOptions options, const RecordVisitor& v
     };
   }
   options.lookups = std::move(lookups_);
-  Returns returns(rules_);
   for (std::uint32_t index = 0; index < sources_.size(); ++index) {
     if (index > 0) TRY(survey(sources_[index]));
     if (!surveyed_) continue;

@@ -25,7 +25,7 @@ class FileSide {
   Result<void> prepare();
   // Passes every row to one of the visitors in `options`, or to `visit_repeated`. `options.truncated_ids` are the
   // fields in which the ledger has intact long ids.
-  Result<History> read(FileRecordOptions options, const RecordVisitor& visit_repeated);
+  Result<History> read(FileRecordOptions options, Returns returns, const RecordVisitor& visit_repeated);
 
   // These describe the files that have been read.
   std::uint64_t row_count() const { return row_count_; }

@@ -2,6 +2,7 @@
 // Copyright the Hanse authors
 #include "apps/reconcile/sides/filter_survey.hpp"
 
+#include "apps/reconcile/sides/returns.hpp"
 #include "apps/reconcile/sides/stray_numbers.hpp"
 #include "apps/reconcile/statements/statement_rows.hpp"
 
@@ -23,11 +24,14 @@ bool is_detail_column(std::size_t column) {
          column == statement_column("creditor_reference");
 }
 
+constexpr FilterResult kNotBooked{.exclusion = "as not booked", .evidence = Evidence::named};
+
 }  // namespace
 
 FilterSurvey::FilterSurvey(const Rules& rules, const tabular::FileInfo& info, std::span<const std::size_t> columns,
                            std::size_t header_size)
     : rules_(rules), info_(info), columns_(columns), usual_sizes_{header_size} {
+  reads_booking_date_ = column_key(rules.time.file_column) != column_key("value_date");
   for (const Condition& condition : rules.file_conditions) {
     const bool is_required = condition.effect == Condition::Effect::require;
     if (is_required) unseen_values_.insert(condition.values.begin(), condition.values.end());
@@ -40,9 +44,9 @@ FilterSurvey::FilterSurvey(const Rules& rules, const tabular::FileInfo& info, st
 
 // A reversal or a batch stands for payments whose cells are not all known.
 FilterResult FilterSurvey::apply_to_entry(const tabular::Row& row, FilterResult own, SavedRow::Marks& marks) const {
-  marks.has_booking_date = !row.at(statement_column("booking_date")).text.empty();
+  marks.has_booking_date = reads_booking_date_ && !row.at(statement_column("booking_date")).text.empty();
   marks.is_unbooked = row.at(statement_column("status")).text != "booked";
-  if (marks.is_unbooked && !selects_status_) return {.exclusion = "as not booked", .evidence = Evidence::named};
+  if (marks.is_unbooked && !selects_status_) return kNotBooked;
   marks.is_excluded_alone = !own.exclusion.empty();
   marks.is_reversal =
       row.at(statement_column("reversal")).text == "true" && (marks.is_excluded_alone || !selects_reversals_);
@@ -56,6 +60,7 @@ FilterResult FilterSurvey::apply_to_entry(const tabular::Row& row, FilterResult 
     const bool is_known = marks.is_reversal ? is_shared_column(column) : !is_detail_column(column);
     return is_known ? row.at(column) : tabular::Cell{tabular::CellType::error, "#UNKNOWN"};
   });
+  if (marks.is_reversal && !marks.is_excluded_alone && !known.exclusion.empty()) known.exclusion = kExcludedReturn;
   if (known.evidence != Evidence::none) return known;
   own.evidence = Evidence::none;
   return marks.is_reversal ? FilterResult() : own;
@@ -64,8 +69,9 @@ FilterResult FilterSurvey::apply_to_entry(const tabular::Row& row, FilterResult 
 void FilterSurvey::apply(const tabular::Row& row, SavedRow& saved) {
   FilterResult result =
       apply_filters(rules_.file_conditions, rules_, [&](std::size_t i) { return row.at(columns_[i]); });
-  saved.marks = {.is_negative = result.is_negative};
-  if (tabular::is_statement(info_.format) && saved.kind == SavedRow::Kind::data)
+  saved.marks = {.is_negative = result.is_negative, .is_unbooked = result.is_unbooked};
+  if (result.is_unbooked) result = kNotBooked;
+  else if (tabular::is_statement(info_.format) && saved.kind == SavedRow::Kind::data)
     result = apply_to_entry(row, result, saved.marks);
   saved.exclusion = result.exclusion;
   if (columns_.empty() || (saved.kind != SavedRow::Kind::data && saved.kind != SavedRow::Kind::amount_only)) return;

@@ -33,7 +33,7 @@ class FilterSurvey {
   const Rules& rules_;
   const tabular::FileInfo& info_;
   std::span<const std::size_t> columns_;
-  bool selects_status_ = false, selects_reversals_ = false;
+  bool selects_status_ = false, selects_reversals_ = false, reads_booking_date_ = true;
   std::set<std::size_t> usual_sizes_;        // the numbers of cells in the header and in the compared rows
   std::map<std::size_t, Finding> odd_rows_;  // the first excluded row with each other number of cells
   Finding unread_;                           // the first row that is excluded without evidence

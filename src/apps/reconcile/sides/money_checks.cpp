@@ -2,7 +2,6 @@
 // Copyright the Hanse authors
 #include "apps/reconcile/sides/money_checks.hpp"
 
-#include <numeric>
 #include <ranges>
 
 #include "apps/reconcile/values/text.hpp"
@@ -17,11 +16,6 @@ std::string common_codes(std::string_view first, std::string_view second) {
     for (const auto other : std::views::split(second, ' '))
       if (std::ranges::equal(code, other)) common.append(common.empty() ? "" : " ").append(code.begin(), code.end());
   return common;
-}
-
-Amount sum_of(const std::vector<Amount>& amounts) {
-  return std::accumulate(amounts.begin(), amounts.end(), Amount(),
-                         [](Amount sum, const Amount& one) { return sum += one; });
 }
 
 }  // namespace
@@ -55,7 +49,8 @@ void CurrencyCheck::report(Caveats& caveats) const {
 void BalanceCheck::add_movement(std::uint64_t row, const Amount& amount, const std::optional<Amount>& balance) {
   const Amount before = movements_;
   movements_ += amount;
-  ++movement_count_;
+  orders_[0].unproved_row = balance ? 0 : row;
+  if (++movement_count_ == 1) orders_[1].unproved_row = orders_[0].unproved_row;
   if (!balance) return;
   const std::array<Amount, 2> starts{*balance - movements_, Amount(*balance) += before};
   for (std::size_t i = 0; i < orders_.size(); ++i) {
@@ -68,72 +63,69 @@ void BalanceCheck::add_movement(std::uint64_t row, const Amount& amount, const s
   }
 }
 
-void BalanceCheck::add_line(bool is_closing, const Amount& balance) {
-  (is_closing ? closings_ : openings_).push_back(balance);
+void BalanceCheck::add_time(std::int64_t local_ms, int place) {
+  if (latest_ && local_ms != latest_->first) {
+    Order& order = orders_[local_ms < latest_->first ? 1 : 0];
+    order.has_step = true;
+    order.crosses_bound |= place != latest_->second;
+  }
+  latest_ = {local_ms, place};
+  if (place != 0) days_outside_.add(local_ms / kDayMs);
 }
 
-void BalanceCheck::add_day(std::int64_t day) {
-  if (latest_day_ && day != *latest_day_) orders_[day < *latest_day_ ? 1 : 0].has_step = true;
-  latest_day_ = day;
-}
-
-// Without the dates, a file with a gap could pass for a complete one in the other order.
-bool BalanceCheck::is_possible(bool is_newest_first) const {
-  return orders_[is_newest_first ? 1 : 0].has_step || !orders_[is_newest_first ? 0 : 1].has_step;
+std::size_t BalanceCheck::add_line(bool is_closing, const Amount& balance, std::optional<std::int64_t> day) {
+  Lines& lines = is_closing ? closings_ : openings_;
+  lines.sum += balance;
+  if (day) lines.days.add(*day);
+  return lines.count++;
 }
 
 std::string BalanceCheck::explain_lines() const {
-  const Amount computed = sum_of(openings_) += movements_;
-  if (openings_.size() != closings_.size() || computed == sum_of(closings_)) return {};
-  return fmt::format("the opening balance {} plus the movements {} is {}", sum_of(openings_).to_text(),
+  const Amount computed = Amount(openings_.sum) += movements_;
+  if (openings_.count != closings_.count || computed == closings_.sum) return {};
+  return fmt::format("the opening balance {} plus the movements {} is {}", openings_.sum.to_text(),
                      movements_.to_text(), computed.to_text());
 }
 
-void BalanceCheck::finish_column(Statement& statement, Caveats& caveats) const {
-  const bool is_newest_first =
-      !is_possible(false) || (is_possible(true) && orders_[1].wrong_count < orders_[0].wrong_count);
-  const Order& order = orders_[is_newest_first ? 1 : 0];
-  if (!order.start) {
+std::optional<Amount> BalanceCheck::finish_column(const Rules& rules, bool is_alone, Caveats& caveats) const {
+  const auto& [oldest, newest] = orders_;
+  if (!oldest.start || !newest.start) {
     if (movement_count_ > 0) caveats.doubts.emplace_back("no row has a balance. Correct [amount] balance.");
-    return;
+    return std::nullopt;
   }
-  if (order.wrong_count > 0)
+  const std::array closings{Amount(*oldest.start) += movements_, *newest.start};
+  // The dates come first. Without them, a file with a gap could pass for a complete one in the other order.
+  std::size_t index = newest.has_step ? 1 : 0;
+  if (rules.file.order) {
+    index = std::to_underlying(*rules.file.order);
+  } else if (oldest.has_step == newest.has_step) {
+    index = newest.wrong_count < oldest.wrong_count ? 1 : 0;
+    if (!is_alone && oldest.wrong_count == 0 && newest.wrong_count == 0 && closings[0] != closings[1])
+      caveats.doubts.emplace_back(
+          "the balances fit both orders of the rows. Set [file] order = oldest_first or newest_first.");
+  }
+  if (const Order& order = orders_[index]; order.wrong_count > 0)
     caveats.doubts.push_back(
         fmt::format("the balance in row {} does not follow from the row before it, so a row is missing or wrong. Rows "
                     "with this fault: {}.",
                     order.first_wrong_row, order.wrong_count));
-  statement.closing = is_newest_first ? *order.start : Amount(*order.start) += movements_;
-  statement.is_closing_stated = true;
+  if (const std::uint64_t row = orders_[index].unproved_row; row > 0 && !is_alone)
+    caveats.doubts.push_back(fmt::format(
+        "the newest row, {}, has no balance. If it is pending, set [amount] unbooked_if = COLUMN = VALUE.", row));
+  if (orders_[1 - index].crosses_bound) caveats.doubts.emplace_back(kMisdatedRow);
+  return closings[index];
 }
 
-void BalanceCheck::finish_lines(bool are_separate, Statement& statement, Caveats& caveats) const {
-  if (openings_.empty() || openings_.size() != closings_.size()) {
+std::optional<Amount> BalanceCheck::finish(const Rules& rules, bool is_alone, Caveats& caveats) const {
+  if (!rules.file.opening_labels.empty() && (openings_.count == 0 || openings_.count != closings_.count))
     caveats.doubts.push_back(fmt::format(
         "the file has {} opening and {} closing balances, so it may be incomplete. Check it, and the labels in [file].",
-        openings_.size(), closings_.size()));
-    return;
-  }
-  statement.is_opening_stated = true;
-  statement.is_closing_stated = true;
-  for (const bool is_newest_first : {false, true}) {
-    const auto &before = is_newest_first ? openings_ : closings_, &after = is_newest_first ? closings_ : openings_;
-    if (are_separate || !is_possible(is_newest_first) || !std::equal(after.begin() + 1, after.end(), before.begin()))
-      continue;
-    statement.opening = is_newest_first ? openings_.back() : openings_.front();
-    statement.closing = is_newest_first ? closings_.front() : closings_.back();
-    return;
-  }
-  statement.opening = sum_of(openings_);
-  statement.closing = sum_of(closings_);
-  if (!are_separate)
-    caveats.doubts.emplace_back(
-        "an opening balance differs from the closing balance before it, so a part of the file is missing. Get a "
-        "complete file, or set [file] separate_accounts = true.");
-}
-
-void BalanceCheck::finish(const Rules& rules, Statement& statement, Caveats& caveats) const {
-  if (!rules.amount.balance_column.empty()) finish_column(statement, caveats);
-  if (!rules.file.opening_labels.empty()) finish_lines(rules.file.has_separate_accounts, statement, caveats);
+        openings_.count, closings_.count));
+  if ((!openings_.days.is_empty() && days_outside_.first < openings_.days.first) ||
+      (!closings_.days.is_empty() && days_outside_.last > closings_.days.last))
+    caveats.doubts.emplace_back(kMisdatedRow);
+  if (rules.amount.balance_column.empty()) return std::nullopt;
+  return finish_column(rules, is_alone || openings_.count > 0, caveats);
 }
 
 }  // namespace hanse::reconcile

@@ -33,6 +33,7 @@ struct FilterResult {
   Evidence evidence = Evidence::none;  // of the best reason to exclude the row
   std::string_view column;             // of that reason
   bool is_negative = false;
+  bool is_unbooked = false;
   Evidence sign_evidence = Evidence::named;
 };
 
@@ -70,6 +71,8 @@ FilterResult apply_filters(const std::vector<Condition>& conditions, const Rules
     if (condition.effect == Condition::Effect::make_negative) {
       result.is_negative = is_true;
       result.sign_evidence = evidence;
+    } else if (condition.effect == Condition::Effect::mark_unbooked) {
+      result.is_unbooked = is_true;
     } else if (is_true == (condition.effect == Condition::Effect::exclude) && evidence >= result.evidence) {
       result.exclusion = condition.exclusion;
       result.evidence = evidence;

@@ -18,8 +18,8 @@ struct BaiRecordKind {
 constexpr BaiRecordKind kBaiRecordKinds[] = {{"01,", 0, 1},  {"02,", 1, 1},  {"03,", 2, 1},  {"16,", 3, 0},
                                              {"49,", 3, -1}, {"98,", 2, -1}, {"99,", 1, -1}, {"88,"}};
 
-// Reversals, corrections and returned items.
-constexpr int kBaiReturnTypes[] = {168, 252, 254, 255, 257, 258, 266, 268, 468, 552, 554, 555, 557, 558, 566, 568};
+// Reversals, corrections, refunded fees and returned items.
+constexpr int kBaiReturnTypes[] = {168, 252, 254, 255, 257, 258, 266, 268, 398, 468, 552, 554, 555, 557, 558, 566, 568};
 
 const BaiRecordKind* find_bai_kind(std::string_view text) {
   for (const BaiRecordKind& kind : kBaiRecordKinds)

@@ -223,6 +223,7 @@ class CamtParser final : public StatementParser {
     const auto amount = detail_amount();
     has_all_amounts_ &= amount.has_value();
     detail_sum_ += amount.value_or(Amount());
+    detail_turnover_ += amount.value_or(Amount()).abs();
     if (values_[kEndToEndId] == "NOTPROVIDED") values_[kEndToEndId].clear();
     const CamtValue party = find_counterparty();
     item_.clear();
@@ -283,6 +284,12 @@ class CamtParser final : public StatementParser {
     const bool is_single = detail_count_ <= 1 && batch_size_ <= 1;
     entry.is_batch = !adds_up && (!is_single || (detail_count_ == 1 && has_all_amounts_ && !has_charges_));
     if (adds_up || (is_single && detail_count_ == 1)) return add_details(entry);
+    if (has_all_amounts_ && detail_turnover_ != detail_sum_.abs()) {  // The net amount would hide one direction.
+      entry.is_batch = false;
+      TRY(add_details(entry));
+      entry.amount = amount - detail_sum_;
+      entry.is_batch = true;
+    }
     entry.is_reversal |= has_returned_detail_;
     rows_.add_entry(entry);
     return {};
@@ -299,6 +306,7 @@ class CamtParser final : public StatementParser {
     details_.clear();
     detail_count_ = 0;
     detail_sum_ = {};
+    detail_turnover_ = {};
     batch_size_ = 0;
     has_all_amounts_ = true;
     has_charges_ = false;
@@ -358,6 +366,7 @@ class CamtParser final : public StatementParser {
   EntryTotals totals_;  // of the entries with any status, without splitting batches
   Spool details_{std::size_t{4} << 20};
   std::uint64_t detail_count_ = 0;
+  Amount detail_turnover_;  // the sum without signs
   Amount detail_sum_;
   std::uint64_t batch_size_ = 0;  // as the entry states it
   bool has_all_amounts_ = true, has_charges_ = false;

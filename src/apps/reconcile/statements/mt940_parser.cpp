@@ -87,8 +87,11 @@ SwiftDetails parse_keyed_details(std::string_view text) {
     while (consume_suffix(value, "/")) continue;
     return std::string(value);
   };
-  SwiftDetails details{value_of("/EREF/"), value_of("/NAME/"), value_of("/IBAN/"), std::string(text),
-                       text.contains("/RTRN/")};
+  // The payer writes the remittance text. After its start, only a reason code such as AC04 marks a return.
+  const std::string reason = value_of("/RTRN/");
+  const bool is_return =
+      text.find("/RTRN/") < text.find("/REMI/") || (reason.size() == 4 && is_letter(reason[0]) && is_letter(reason[1]));
+  SwiftDetails details{value_of("/EREF/"), value_of("/NAME/"), value_of("/IBAN/"), std::string(text), is_return};
   if (const std::string party = value_of("/CNTP/"); !party.empty()) {
     details.account = party.substr(0, party.find('/'));
     const std::size_t name = party.find('/', details.account.size() + 1);
@@ -232,6 +235,7 @@ class Mt940Parser final : public StatementParser {
     entry.value_date = value_date;
     entry.date = date;
     entry.type = trimmed(consume_bytes(text, 4));
+    if (entry.type.contains('/')) entry.type = {};  // The line lacks its type.
     // Some banks pad the reference to its 16 characters and add a name.
     const bool is_padded = text.size() > 16 && text[15] == ' ' && !text.contains("//");
     entry.reference = trimmed(consume_bytes(text, is_padded ? 16 : std::min(text.find("//"), text.size())));

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
 // The SQLite file that links runs. Each run stores its period, the rows that were open after it, fingerprints of the
-// file rows that it processed, each account's latest statement, and its standing. A run of an older version has neither
-// of the last two. One transaction lasts from open() to commit(), so it excludes other runs, and a run that fails
-// changes nothing.
+// file rows that it processed, each account's latest statement, its standing, and the payments that may be returned.
+// A run of an older version lacks the last three. One transaction lasts from open() to commit(), so it excludes other
+// runs, and a run that fails changes nothing.
 #pragma once
 
 #include "apps/reconcile/storage/spool.hpp"
@@ -29,7 +29,7 @@ struct StoredRun {
 // All functions may fail with io or corrupt.
 class StateFile {
  public:
-  enum class List : std::uint8_t { open_rows, fingerprints, statements, standing };
+  enum class List : std::uint8_t { open_rows, fingerprints, statements, standing, payments };
   using Lists = std::initializer_list<std::pair<List, const Spool&>>;
 
   // Errors: in_use, newer_data.
