@@ -7,8 +7,8 @@
 namespace hanse::reconcile {
 namespace {
 
-// The items with one fingerprint sort in this order.
-enum class RepeatItem : std::uint8_t { weight, new_record, carried_record };
+// The items with one fingerprint sort in this order. A weight is due if the files must repeat its row.
+enum class RepeatItem : std::uint8_t { weight, due_weight, new_record, carried_record };
 
 void add_repeat_item(Sorter& sorter, std::uint64_t fingerprint, RepeatItem kind, std::string_view payload) {
   std::string item;
@@ -36,6 +36,14 @@ bool has_unordered_times(const exporter::Table& table) {
   return std::ranges::any_of(table.columns, [](const exporter::Column& column) {
     return column.name == "transaction_time" && column.type == exporter::ColumnType::timestamp;
   });
+}
+
+// Returns the time from which the files list the rows of every account.
+std::int64_t start_of_coverage(const History& history, const TimeZone& zone) {
+  std::int64_t from_ms = INT64_MIN;
+  for (const Account& account : history.accounts)
+    from_ms = account.days.is_empty() ? INT64_MAX : std::max(from_ms, account.days.in_zone(zone).first_ms);
+  return from_ms;
 }
 
 void extend(TimeSpan& span, std::int64_t time_ms) {
@@ -70,15 +78,15 @@ Result<void> CarryOver::load_standing() {
     return Result<void>();
   }));
   TRY(file_.read(earlier_.back(), StateFile::List::standing, [&](std::string_view item) {
-    standing_ = {Amount::parse(unpack_text(item)).value_or(Amount()), std::string(unpack_text(item)),
-                 unpack<std::uint64_t>(item)};
+    standing_ = {Amount::parse(unpack_text(item)).value_or(Amount()), unpack<std::int64_t>(item),
+                 std::string(unpack_text(item)), unpack<std::uint64_t>(item)};
     return Result<void>();
   }));
   if (standing_.first_doubt.empty()) return {};
   const std::string id = fmt::format("d{:014x}", standing_.doubt_digest >> 8);
   if (const auto reason = rules_.accepted.find(id); reason != rules_.accepted.end()) {
     caveats_.notes.push_back(fmt::format("The doubts of earlier runs are accepted: {}", printable(reason->second)));
-    standing_ = {standing_.accepted};
+    standing_ = {standing_.accepted, standing_.last_block_ms};
   } else {
     carried_doubt_ = fmt::format(
         "{} Fix that, and repeat the periods since then with --rewind. To accept the doubts of all earlier runs, add "
@@ -142,9 +150,15 @@ Result<BlockRange> CarryOver::find_blocks(Ledger& ledger, const exporter::TableP
                   "the previous run ended at block {}, but the ledger has only blocks {} to {}; use a complete export, "
                   "or, if the ledger was restored, repeat the affected periods with --rewind",
                   previous, blocks.first, blocks.last);
+    if (standing_.last_block_ms != 0 && TRY(ledger.block_time(previous)) != standing_.last_block_ms)
+      return fail(Code::refused,
+                  "block {} has changed since the previous run, so the ledger was restored; repeat the affected "
+                  "periods with --rewind",
+                  previous);
     if (!has_unordered_times(*table)) blocks.first = previous + 1;
   }
   run_.last_block = blocks.last;
+  if (blocks.last > 0 && !has_unordered_times(*table)) standing_.last_block_ms = TRY(ledger.block_time(blocks.last));
   return blocks;
 }
 
@@ -183,9 +197,9 @@ bool CarryOver::may_be_repeated(Record record) const {
          rules_.file.overlap != FileOptions::Overlap::keep;
 }
 
-bool CarryOver::should_be_repeated(Record carried) const {
+bool CarryOver::should_be_repeated(Record carried, std::int64_t covered_from_ms) const {
   return carried.side() == kFile && carried.has(kHasTime) && carried.time().first_ms >= run_.from_ms &&
-         carried.time().last_ms < earlier_.back().to_ms;
+         carried.time().last_ms >= covered_from_ms && carried.time().last_ms < earlier_.back().to_ms;
 }
 
 void CarryOver::add_fingerprint(Record record, std::string_view exclusion, std::int8_t weight) {
@@ -194,12 +208,14 @@ void CarryOver::add_fingerprint(Record record, std::string_view exclusion, std::
   std::string item;
   pack(item, repeat_key(record, exclusion));
   pack(item, weight);
+  if (!exclusion.empty()) item += 'x';
   fingerprints_.add(item);
 }
 
 Result<Tallies> CarryOver::merge(const History& history, const RecordVisitor& admit, Results& results) {
   Sorter sorter(rules_.sorter_bytes());
   bool has_overlap = false;
+  const std::int64_t covered_from_ms = start_of_coverage(history, rules_.zone);
   const bool may_repeat =
       history.may_repeat_earlier_runs || (history.meets_earlier_run && run_.from_ms < earlier_.back().to_ms);
   for (const StoredRun& run : earlier_) {
@@ -207,9 +223,12 @@ Result<Tallies> CarryOver::merge(const History& history, const RecordVisitor& ad
     if (run.file_times.last_ms < times_of_interest_.first_ms || run.file_times.first_ms > times_of_interest_.last_ms)
       continue;
     has_overlap = true;
+    const bool is_covered = run.file_times.first_ms >= std::max(run_.from_ms, covered_from_ms) &&
+                            run.file_times.last_ms < earlier_.back().to_ms;
     TRY(file_.read(run, StateFile::List::fingerprints, [&](std::string_view item) {
       const auto fingerprint = unpack<std::uint64_t>(item);
-      add_repeat_item(sorter, fingerprint, RepeatItem::weight, item);
+      add_repeat_item(sorter, fingerprint, is_covered && item.size() == 1 ? RepeatItem::due_weight : RepeatItem::weight,
+                      item);
       return Result<void>();
     }));
   }
@@ -231,7 +250,7 @@ Result<Tallies> CarryOver::merge(const History& history, const RecordVisitor& ad
   TRY(file_.read(earlier_.back(), StateFile::List::open_rows, [&](std::string_view item) {
     const Record record(item);
     carried[record.side()] += {1, record.amount()};
-    if (may_repeat && should_be_repeated(record)) {
+    if (may_repeat && should_be_repeated(record, covered_from_ms)) {
       add_repeat_item(sorter, record.fingerprint(), RepeatItem::carried_record, item);
     } else {
       admit(record, "");
@@ -254,16 +273,19 @@ Result<Tallies> CarryOver::merge(const History& history, const RecordVisitor& ad
 Result<void> CarryOver::resolve_repeats(Sorter& sorter, const RecordVisitor& admit, Results& results) {
   std::uint64_t current = 0;
   std::int64_t missing = 0;  // the earlier rows with this fingerprint that the file has not repeated
-  return sorter.for_each([&](std::string_view item) {
+  bool is_due = false, has_lost_rows = false;
+  TRY(sorter.for_each([&](std::string_view item) {
     if (const auto fingerprint = unpack<std::uint64_t>(item); fingerprint != current) {
       current = fingerprint;
+      has_lost_rows |= std::exchange(is_due, false) && missing > 0;
       missing = 0;
     }
     const auto kind = static_cast<RepeatItem>(unpack<std::uint8_t>(item));
     const bool is_new = kind == RepeatItem::new_record;
     const std::string_view exclusion = is_new ? unpack_text(item) : "";
     const Record record(item);
-    if (kind == RepeatItem::weight) {
+    if (kind <= RepeatItem::due_weight) {
+      is_due |= kind == RepeatItem::due_weight;
       missing += peek<std::int8_t>(item);
     } else if (missing > 0) {
       --missing;
@@ -275,7 +297,12 @@ Result<void> CarryOver::resolve_repeats(Sorter& sorter, const RecordVisitor& adm
       admit(record, exclusion);
     }
     return Result<void>();
-  });
+  }));
+  if (has_lost_rows || (is_due && missing > 0))
+    caveats_.doubts.emplace_back(
+        "an earlier run matched rows that this file lacks or excludes, although it covers their days. If the bank has "
+        "cancelled them, repeat their period with --rewind.");
+  return {};
 }
 
 Result<void> CarryOver::commit(Results& results, const History& history, std::string_view doubt,
@@ -298,6 +325,7 @@ Result<void> CarryOver::commit(Results& results, const History& history, std::st
   }
   std::string item;
   pack_text(item, standing_.accepted.to_text());
+  pack(item, standing_.last_block_ms);
   pack_text(item, standing_.first_doubt);
   pack(item, standing_.doubt_digest);
   standing.add(item);

@@ -53,6 +53,7 @@ class CarryOver {
   // What the runs so far have left unsettled, other than rows.
   struct Standing {
     Amount accepted;
+    std::int64_t last_block_ms = 0;  // Identifies the ledger's history; 0 if unknown.
     std::string first_doubt;
     std::uint64_t doubt_digest = 0;  // of that doubt and all later ones
   };
@@ -62,7 +63,7 @@ class CarryOver {
   Result<void> select_earlier_runs(bool may_rewind);
   Result<void> load_standing();
   bool may_be_repeated(Record record) const;
-  bool should_be_repeated(Record carried) const;
+  bool should_be_repeated(Record carried, std::int64_t covered_from_ms) const;
   void add_fingerprint(Record record, std::string_view exclusion, std::int8_t weight);
   Result<void> resolve_repeats(Sorter& sorter, const RecordVisitor& admit, Results& results);
 

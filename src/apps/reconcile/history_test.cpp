@@ -157,10 +157,10 @@ struct History {
     if (entries.empty() && change > Change::repeat_statement) return false;
     const auto entry = entries.empty() ? entries.end() : pick(entries);
     const int hidden_id = change >= Change::alter_date ? entry->id : 0;
-    if (change == Change::alter_date && layout == Layout::running_csv && !has_balance_rule) {
-      if (hidden_id == 1) return false;
-      states_order = true;  // Otherwise the rows could be another true history, read from the other end.
-    }
+    if (change == Change::alter_date && layout == Layout::running_csv && hidden_id == 1 && !has_balance_rule)
+      return false;
+    // Otherwise the rows could be another true history, read from the other end.
+    states_order |= change == Change::alter_date || change == Change::flip_sign;
     // Without a mark, a return with the wrong sign is a payment like any other.
     if (change == Change::flip_sign && layout >= Layout::ofx && entry->undo != Entry::Undo::none) return false;
     if (change == Change::drop_row) entries.erase(entry);

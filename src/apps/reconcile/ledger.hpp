@@ -64,6 +64,8 @@ class Ledger {
   virtual Caveats caveats(const exporter::Table& /*table*/, bool /*has_end*/) const { return {}; }
   // Returns the decimals of a token that has a transfer in `block`, or nothing if they are unknown.
   virtual Result<std::optional<int>> token_decimals(const std::string& address, std::int64_t block) = 0;
+  // Returns the timestamp of a group's block.
+  virtual Result<std::int64_t> block_time(std::int64_t block) = 0;
   // Returns the balance after `block`, as a decimal integer of the smallest unit. It is zero before the token exists.
   // Fails if the ledger cannot tell.
   virtual Result<std::string> balance(const BalanceQuery& /*query*/, std::int64_t /*block*/) {

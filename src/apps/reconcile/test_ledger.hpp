@@ -49,6 +49,10 @@ class TestLedger final : public Ledger {
 
   Result<std::optional<int>> token_decimals(const std::string&, std::int64_t) override { return decimals; }
 
+  Result<std::int64_t> block_time(std::int64_t block) override {
+    return payments.at(static_cast<std::size_t>(block)).time_ms();
+  }
+
   Result<std::string> balance(const BalanceQuery&, std::int64_t block) override {
     std::int64_t cents = opening;
     for (const TestPayment& payment : std::span(payments).first(static_cast<std::size_t>(block + 1)))

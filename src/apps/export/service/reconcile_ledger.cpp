@@ -203,6 +203,19 @@ class ExportLedger final : public reconcile::Ledger {
     return fail(units.error(), "cannot read the balance after block {}: {}", block, printable(units.error().text));
   }
 
+  Result<TimeMs> block_time(BlockNumber number) override {
+    if (number >= ledger_.oldest_block && number <= ledger_.head) return TRY(read_mark(*source_, number)).time_ms;
+    std::optional<TimeMs> time_ms;
+    const auto read_time = [&](const Rows& rows) -> Result<void> {
+      if (rows.size() > 0) time_ms = time_of_row(rows, 0);
+      return {};
+    };
+    if (blocks_table_) TRY(sink_->scan(blocks_table_, number, number, read_time));
+    if (time_ms) return *time_ms;
+    return fail(Code::not_found, "cannot find the period: block {} is in neither the source nor the blocks table",
+                number);
+  }
+
  private:
   void note_decimals(const std::string& token, BlockNumber block, std::int64_t decimals) {
     auto& known = decimals_[token];
@@ -339,19 +352,6 @@ class ExportLedger final : public reconcile::Ledger {
     if (last_block_ >= ledger_.head) return {};
     return fail(Code::not_found, "[chain] export is only at block {} of {}; let `hanse export run` catch up",
                 last_block_, ledger_.head);
-  }
-
-  Result<TimeMs> block_time(BlockNumber number) {
-    if (number >= ledger_.oldest_block && number <= ledger_.head) return TRY(read_mark(*source_, number)).time_ms;
-    std::optional<TimeMs> time_ms;
-    const auto read_time = [&](const Rows& rows) -> Result<void> {
-      if (rows.size() > 0) time_ms = time_of_row(rows, 0);
-      return {};
-    };
-    if (blocks_table_) TRY(sink_->scan(blocks_table_, number, number, read_time));
-    if (time_ms) return *time_ms;
-    return fail(Code::not_found, "cannot find the period: block {} is in neither the source nor the blocks table",
-                number);
   }
 
   // The times in a channel are not in order, so any block may have rows of the period.

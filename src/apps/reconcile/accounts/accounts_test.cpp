@@ -92,6 +92,40 @@ TEST_F(Accounts, DoNotLetAReturnFollowALaterPayment) {
   EXPECT_FALSE(is_clean(mt940(1, 5, 9, 0, {"RC9,NTRFA"}) + mt940(2, 7, 0, 9, {"C9,NCHGA"}), rules));
 }
 
+TEST_F(Accounts, ThatBackNothingDoNotMoveTheComparedBalance) {
+  std::string other = mt940(1, 7, 30, 0, {"D30,NTRFX"});
+  other.replace(other.find(":25:K"), 5, ":25:L");
+  const std::string rules = "[file.only]\naccount=K\n" + balance + "file_accounts=K\n";
+  request.to = "2026-01-05";
+  run(monday + other, rules);
+  EXPECT_EQ(summary.balance.value_or(BalanceComparison()).file.to_text(), "100");
+}
+
+TEST_F(Accounts, TakeAnEntryThatIsValuedBetweenTwoStatements) {
+  ledger.payments.clear();
+  request.from = "2026-01-05";
+  EXPECT_FALSE(is_clean(
+      ":20:S\n:25:K\n:28C:1\n:60F:C260102EUR0,\n:61:260103C9,NTRFA\n:61:260105D9,NTRFB\n:62F:C260105EUR0,\n", credits));
+}
+
+TEST_F(Accounts, KeepAReturnThatAFeeHasReduced) {
+  EXPECT_FALSE(is_clean(monday + mt940(2, 7, 100, 3, {"RC97,NTRFA"}), "[file.only]\namount >= 100\n"));
+}
+
+TEST_F(Accounts, NoticeACancelledMatchAndARestoredLedger) {
+  const std::string rules = "[reconcile]\nstate=state.db\n[time]\nfile=date\n[file.only]\nstatus=booked\n";
+  const std::string header = "date,reference,amount,status\n";
+  ledger.payments.push_back({"B", "100", "2026-01-05T13:00Z"});
+  const std::string second = "2026-01-05,B,1,booked\n";
+  request = {.from = "2026-01-01", .to = "2026-01-05"};
+  EXPECT_TRUE(is_clean(header + "2026-01-05,A,100,booked\n" + second, rules));
+  request = {.from = "2026-01-02", .to = "2026-01-06"};
+  EXPECT_FALSE(is_clean(header + "2026-01-05,A,100,cancelled\n" + second, rules));
+  EXPECT_TRUE(is_clean(header + "2026-01-05,A,100,booked\n" + second, rules));
+  ledger.payments.back().time = "2026-01-05T14:00Z";
+  expect_text(run(header + second, rules), "block 1 has changed");
+}
+
 TEST_F(Accounts, AreTracedByTheirBalancesWithinADay) {
   const std::string out = mt940(1, 5, 100, 30, {"D70,NTRFX"}), more = mt940(1, 5, 30, 10, {"D20,NTRFY"});
   EXPECT_TRUE(is_clean(more + monday + out, credits));

@@ -48,6 +48,12 @@ Caveats check_coverage(const History& history, const Rules& rules, const Period&
   return caveats;
 }
 
+bool backs_chain(const Statement& statement, const Rules& rules) {
+  const std::string& currency = rules.amount.currency;
+  return rules.balance && (currency.empty() || statement.currency.empty() || statement.currency == currency) &&
+         (rules.balance->file_accounts.empty() || rules.balance->file_accounts.contains(fold_text(statement.account)));
+}
+
 bool has_current_balance(const Account& account, const TimeZone& zone, const Period& period) {
   const Statement& latest = account.latest;
   return account.statement_count > 0 &&

@@ -25,19 +25,18 @@ void complete_statement(Statement& statement) {
 // The days of a table are only those of its rows, so the order of the runs is better evidence.
 auto position_of(const Statement& statement) {
   const bool is_first = statement.is_carried && !statement.has_stated_days;
-  return std::tuple(!is_first, statement.days.last, statement.number, statement.page);
+  return std::tuple(!is_first, statement.days.last, !statement.is_interim, statement.number, statement.page);
 }
 
 // Returns true if days and numbers do not tell which of two neighbours comes first.
 bool is_unordered(const Statement& first, const Statement& second) {
-  if (first.is_carried || second.is_carried) return false;
-  if (position_of(first) == position_of(second)) return true;
-  return !second.has_stated_days && !second.number && second.days.first <= first.days.last;
+  return !first.is_carried && !second.is_carried && position_of(first) == position_of(second);
 }
 
 // Reorders the statements so that each opens with the balance of the one before, if that is possible. This is a path
-// that uses each edge of a graph once, so Hierholzer's algorithm finds it. A closed path starts at `start`.
-void order_by_balances(std::span<Statement> group, Amount start) {
+// that uses each edge of a graph once, so Hierholzer's algorithm finds it. A closed path starts at `start`; without
+// one, any of its balances may be the last.
+void order_by_balances(std::span<Statement> group, std::optional<Amount> start) {
   std::multimap<Amount, std::pair<Amount, const Statement*>> unused;
   std::map<Amount, int> excess;
   for (const Statement& statement : group) {
@@ -48,7 +47,7 @@ void order_by_balances(std::span<Statement> group, Amount start) {
   }
   for (const auto& [balance, count] : excess)
     if (count > 0) start = balance;
-  std::vector<std::pair<Amount, const Statement*>> stack{{start, nullptr}};
+  std::vector<std::pair<Amount, const Statement*>> stack{{start.value_or(excess.begin()->first), nullptr}};
   std::vector<Statement> path;  // newest first
   while (!stack.empty()) {
     if (const auto next = unused.lower_bound(stack.back().first);
@@ -62,7 +61,9 @@ void order_by_balances(std::span<Statement> group, Amount start) {
     }
     stack.pop_back();
   }
-  if (unused.empty()) std::ranges::move(path, group.rbegin());
+  if (!unused.empty()) return;
+  std::ranges::move(path, group.rbegin());
+  if (!start && excess.size() > 1) group.back().is_closing_stated = false;
 }
 
 void order_statements(std::vector<Statement>& statements) {
@@ -71,9 +72,9 @@ void order_statements(std::vector<Statement>& statements) {
                            [](const Statement& one) { return std::pair(position_of(one), one.entry_count); });
   for (auto first = statements.begin(), end = first; first != statements.end(); first = end) {
     for (++end; end != statements.end() && is_unordered(end[-1], *end);) ++end;
-    auto start = end == statements.end() ? first->opening : end->opening;
+    auto start = end == statements.end() ? std::nullopt : end->opening;
     if (first != statements.begin()) start = first[-1].closing;
-    if (end - first > 1) order_by_balances({first, end}, start.value_or(Amount()));
+    if (end - first > 1) order_by_balances({first, end}, start);
   }
 }
 
@@ -96,10 +97,6 @@ bool skips_number(const Statement& previous, const Statement& next) {
   if (!previous.number || !next.number || previous.series != next.series) return false;
   if (*next.number == *previous.number) return next.page > std::max<std::int64_t>(previous.page + 1, 1);
   return *next.number > 1 && *next.number != *previous.number + 1;
-}
-
-bool is_numbered_next(const Statement& previous, const Statement& next) {
-  return next.page > std::max<std::int64_t>(previous.page, 1) || (previous.number && next.number > previous.number);
 }
 
 class Tracer {
@@ -136,7 +133,7 @@ class Tracer {
     account_.latest = statements.back();
     const bool is_anchored = has_carried_balance || (first != nullptr && first->is_opening_stated);
     if (account_.statement_count == 0) add_note(fmt::format("This run has no statement of {}.", account_.name()));
-    else history.is_checked &= is_anchored && account_.latest.is_closing_stated;
+    else history.is_checked &= is_anchored && account_.latest.has_final_balance();
     history.accounts.push_back(account_);
   }
 
@@ -182,6 +179,7 @@ class Tracer {
     const bool share_days = previous.days.is_empty() || next.days.is_empty() || next.days.first <= previous.days.last;
     const std::string pair = fmt::format("{}{} and {}{}", previous.name, previous.is_carried ? " (earlier run)" : "",
                                          next.name, next.account.empty() ? "" : " of " + account_.name());
+    const bool is_next_page = next.page > std::max<std::int64_t>(previous.page, 1);
     bool follows = previous.has_stated_days && next.has_stated_days && !share_days;
     if (previous.closing && next.opening) {
       // An account that returns to one balance every day has equal balances in overlapping statements, too.
@@ -196,14 +194,15 @@ class Tracer {
                         next.account.empty() ? ", or set [file] separate_accounts = true" : ""));
         if (!share_days) return;
       }
-    } else if (previous.closing && (follows || next.page > std::max<std::int64_t>(previous.page, 1))) {
+    } else if (previous.closing && (follows || is_next_page)) {
       next.opening = previous.closing;
       next.closing = Amount(*previous.closing) += next.movement;
     }
     if (!follows) mark_overlap(previous.is_carried || next.is_carried);
-    if (follows && !next.has_stated_days && next.earliest_place < previous.latest_place)
+    if (next.opening && previous.closing == next.opening && !next.has_stated_days &&
+        next.earliest_place < previous.latest_place)
       add_doubt(history.caveats.doubts, std::string(kMisdatedRow));
-    if (previous.booking_days.last >= next.booking_days.first && !is_numbered_next(previous, next)) {
+    if (previous.booking_days.last >= next.booking_days.first && !is_next_page) {
       history.meets_earlier_run |= previous.is_carried;
       history.may_overlap |= !previous.is_carried && previous.source != next.source;
     }

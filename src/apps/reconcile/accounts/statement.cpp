@@ -15,7 +15,8 @@ std::string pack_statement(const Statement& statement) {
        {statement.number.value_or(-1), statement.page, statement.days.first, statement.days.last,
         statement.booking_days.last, static_cast<std::int64_t>(statement.digest)})
     pack(item, value);
-  for (const bool flag : {statement.has_stated_days, statement.is_closing_stated}) item += static_cast<char>(flag);
+  for (const bool flag : {statement.has_stated_days, statement.is_closing_stated, statement.is_interim})
+    item += static_cast<char>(flag);
   return item;
 }
 
@@ -28,7 +29,8 @@ Statement unpack_statement(std::string_view item) {
   for (auto* value : {&statement.page, &statement.days.first, &statement.days.last, &statement.booking_days.last})
     *value = unpack<std::int64_t>(item);
   statement.digest = unpack<std::uint64_t>(item);
-  for (bool* flag : {&statement.has_stated_days, &statement.is_closing_stated}) *flag = unpack<std::uint8_t>(item) != 0;
+  for (bool* flag : {&statement.has_stated_days, &statement.is_closing_stated, &statement.is_interim})
+    *flag = unpack<std::uint8_t>(item) != 0;
   return statement;
 }
 

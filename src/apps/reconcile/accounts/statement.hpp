@@ -46,12 +46,15 @@ struct Statement {
   std::optional<Amount> opening, closing;
   bool is_opening_stated = false;  // False if the balance is absent, or computed from the other one and the entries.
   bool is_closing_stated = false;
+  bool is_interim = false;  // True for a report during the day, which the day's statement repeats.
   Amount movement;  // the sum of the booked entries
   std::uint64_t entry_count = 0;
   std::uint64_t digest = 0;    // of the entries
   std::uint32_t source = 0;    // the position of its file in the run
   std::uint64_t last_row = 0;  // in that file
   bool is_carried = false;     // True for the latest statement of an earlier run.
+
+  bool has_final_balance() const { return is_closing_stated && !is_interim; }
 };
 
 // The state file stores what the next run needs of a statement. Unpacking marks the statement as carried.

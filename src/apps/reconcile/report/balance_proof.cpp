@@ -74,31 +74,34 @@ void BalanceProof::compare_balances(const Period& period, const Amount& accepted
   bool is_stated = true;
   for (const Account& account : history.accounts) {
     const std::string name = fold_text(account.latest.account);
-    const std::string& currency = account.latest.currency;
-    if (!rule.file_accounts.empty() && !rule.file_accounts.contains(name)) continue;
-    if (!rules.amount.currency.empty() && !currency.empty() && currency != rules.amount.currency) continue;
+    if (!backs_chain(account.latest, rules)) continue;
     missing.erase(name);
-    currencies.insert(currency);
-    is_stated &= account.latest.is_closing_stated && (name.empty() || names.insert(name).second);
+    currencies.insert(account.latest.currency);
+    is_stated &= account.latest.has_final_balance() && (name.empty() || names.insert(name).second);
     if (rule.checks_dates && !has_current_balance(account, rules.zone, period)) stale = account.name();
     balance.file += account.latest.closing.value_or(Amount());
   }
   if (!is_stated || !missing.empty() || currencies.size() != 1) {
     summary.add(
         {.doubts = {
-             "[balance] needs one closing balance for each of its accounts, all in one currency. Check "
+             "[balance] needs one final closing balance for each of its accounts, all in one currency. Check "
              "file_accounts and [amount] currency; for a table, set [amount] balance or [file] closing_labels."}});
     return;
   }
   if (!stale.empty())
-    summary.add({.doubts = {fmt::format("the balance of {} is older than the period. Add its statement, or set "
-                                        "[balance] check_dates = false if the bank sends none without entries.",
-                                        stale)}});
+    summary.add(
+        {.doubts = {fmt::format(
+             "the balance of {} is older than the period. Add its statement. Otherwise, in [balance], list only the "
+             "current accounts in file_accounts, or set check_dates = false if the bank sends no empty statements.",
+             stale)}});
   Amount open_items = accepted_earlier;
   for (const auto& [row_class, lines, sides] : results.totals())
     if (is_difference(row_class) || row_class == RowClass::accepted) open_items += sides[kFile].sum - sides[kChain].sum;
   balance.open_items = oriented(rules, open_items);
   summary.balance = balance;
+  if (balance.unexplained() != Amount() && accepted_earlier != Amount())
+    summary.notes.push_back(fmt::format("The open rows include {} that earlier runs accepted.",
+                                        oriented(rules, accepted_earlier).to_text()));
   if (balance.unexplained() != Amount())
     summary.add(
         {.doubts = {fmt::format(

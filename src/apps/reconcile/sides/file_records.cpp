@@ -4,8 +4,13 @@
 
 #include <ranges>
 
+#include "apps/reconcile/accounts/coverage.hpp"
+
 namespace hanse::reconcile {
 namespace {
+
+// An opening balance often has the date of the previous statement, which may lie before a long weekend.
+constexpr std::int64_t kIdleDayCountMax = 5;
 
 class FileRecordReader {
  public:
@@ -39,6 +44,10 @@ class FileRecordReader {
     report_closing_balance(balances_.explain_lines());
     Caveats caveats;
     if (!tabular::is_statement(file_.info.format)) finish_table(caveats);
+    if (has_foreign_row_)
+      caveats.doubts.emplace_back(
+          "rows are compared whose account [balance] does not add. Select the same accounts and currency in "
+          "[file.only].");
     if (unplaced_row_ > 0)
       caveats.doubts.push_back(fmt::format(
           "row {} is dated after the period, but may have been booked in it, so the period's closing balance is "
@@ -78,9 +87,14 @@ class FileRecordReader {
   void finish_table(Caveats& caveats) {
     const bool is_alone = !rules_.balance && rules_.state_path.empty() && options_.source_name.empty();
     const auto closing = balances_.finish(rules_, is_alone, caveats);
-    if (!closing || !rules_.file.opening_labels.empty()) return;
-    statement().closing = closing;
-    statement().is_closing_stated = true;
+    if (!closing) return;
+    if (rules_.file.opening_labels.empty()) {
+      statement().closing = closing;
+      statement().is_closing_stated = true;
+    } else if (std::ranges::count(file_.statements, closing, &Statement::closing) == 0) {
+      caveats.doubts.push_back(
+          fmt::format("the balance column ends with {}, but no closing line does.", closing->to_text()));
+    }
   }
 
   // Each pair of an opening and a closing line is a statement.
@@ -176,8 +190,8 @@ class FileRecordReader {
   }
 
   // Each word of the unit means what it would mean after a number in a text cell.
-  void check_unit(const Amount& amount) {
-    for (const auto word : std::views::split(row_.unit, ' ')) {
+  void check_unit(const Amount& amount, std::string_view unit) {
+    for (const auto word : std::views::split(unit, ' ')) {
       const std::string text = "1.0 " + std::string(word.begin(), word.end());
       check_amount_currency(currencies_in_amount(text));
       const bool is_debit = parse_local_number(text, DecimalSeparator::point).value_or(Amount()).is_negative();
@@ -324,12 +338,13 @@ class FileRecordReader {
       sum->written += written;
       sum->with_signs += amount;
     }
-    if (!row_.unit.empty()) check_unit(amount);
+    check_unit(amount, row_.unit);
     if (!rules_.amount.fee_column.empty()) amount = amount - read_fee();
     const bool has_balance = !row_.cells[SavedRow::kBalance].text.empty();
     if (!row_.marks.is_unbooked) {
-      balances_.add_movement(row_.number, amount,
-                             has_balance ? read_money(SavedRow::kBalance, rules_.amount.balance_column) : std::nullopt);
+      const auto balance = has_balance ? read_money(SavedRow::kBalance, rules_.amount.balance_column) : std::nullopt;
+      if (balance) check_unit(*balance, row_.balance_unit);
+      balances_.add_movement(row_.number, amount, balance);
       statement().movement += amount;
     }
     if (rules_.amount.sign == AmountRule::Sign::reverse) amount = -amount;
@@ -343,9 +358,11 @@ class FileRecordReader {
   TimeSpan booking_time(std::int64_t day, TimeSpan own) {
     if (!statement().has_stated_days) return own;
     const DaySpan& days = statement().days;
-    if (day > days.first && day < days.last) return own;
+    const bool may_precede = !row_.marks.has_booking_date && day < days.first + kIdleDayCountMax;
+    if (day > days.first && day < days.last && !may_precede) return own;
     const TimeSpan all = days.in_zone(rules_.zone);
-    if (day < days.first || day > days.last || (day == days.first && !row_.marks.has_booking_date)) return all;
+    if (day < days.first || day > days.last || (day == days.first && may_precede)) return all;
+    if (may_precede) own.last_ms = std::max(own.last_ms, all.first_ms + ((kIdleDayCountMax + 1) * kDayMs) - 1);
     return {std::clamp(own.first_ms, all.first_ms, all.last_ms), std::clamp(own.last_ms, all.first_ms, all.last_ms)};
   }
 
@@ -361,7 +378,7 @@ class FileRecordReader {
     const std::int64_t day = time->local_ms / kDayMs;
     const TimeSpan booked = booked_ = booking_time(day, draft_.time.emplace(time->in_zone(rules_.zone)));
     const std::int64_t end_ms = options_.period_end_ms.value_or(INT64_MAX);
-    if (booked.first_ms >= end_ms) draft_.flags |= kAfterPeriod;
+    if (booked.first_ms >= end_ms && backs_chain(statement(), rules_)) draft_.flags |= kAfterPeriod;
     const int place = static_cast<int>(booked.first_ms >= options_.compared.to_ms.value_or(INT64_MAX)) -
                       static_cast<int>(booked.last_ms < options_.compared.from_ms.value_or(INT64_MIN));
     if (row_.marks.is_unbooked) return place == 0;
@@ -371,7 +388,7 @@ class FileRecordReader {
     own.latest_place = std::max(own.latest_place, place);
     if (!own.has_stated_days) own.days.add(day);
     if (!own.has_stated_days || row_.marks.has_booking_date) own.booking_days.add(day);
-    else if (rules_.balance && place > 0 && own.days.in_zone(rules_.zone).first_ms < end_ms)
+    else if ((draft_.flags & kAfterPeriod) != 0 && place > 0 && own.days.in_zone(rules_.zone).first_ms < end_ms)
       unplaced_row_ = row_.number;
     return place == 0;
   }
@@ -387,6 +404,7 @@ class FileRecordReader {
     const Record record = draft_.finish();
     if (const std::string_view amount = record.amount_text(); amount.contains('.'))
       fraction_digits_ = std::max(fraction_digits_, static_cast<int>(amount.size() - amount.find('.') - 1));
+    has_foreign_row_ |= rules_.balance && is_in_period && row_.exclusion.empty() && !backs_chain(statement(), rules_);
     if (!row_.marks.is_unbooked) ++statement().entry_count;
     statement().digest += record.fingerprint();
     if (!row_.marks.is_reversal && !row_.marks.is_unbooked)
@@ -411,6 +429,7 @@ class FileRecordReader {
   RunningSum all_;
   RunningSum section_;  // since the last total that a data row follows
   bool has_section_ended_ = false;
+  bool has_foreign_row_ = false;
   Amount debit_;  // of the row that read_amount() read last; positive unless it is a reversal
   TimeSpan booked_;                 // when the current row can have been booked
   std::uint64_t unplaced_row_ = 0;  // a row that may belong to the balance at the end of the period, or not

@@ -45,7 +45,7 @@ Result<void> FileSide::survey(const FileSource& source) {
     TRY(reader->rewind());
   }
   auto file = survey_file(*reader, rules_);
-  if (!file && sources_.size() > 1 && file.error().code == Code::bad_config)
+  if (!file && sources_.size() > 1 && (file.error().code == Code::bad_config || file.error().code == Code::bad_request))
     return fail(file.error(), "{}: {}", printable(source.name), file.error().text);
   if (!file) return pass(file);
   surveyed_ = *std::move(file);

@@ -263,6 +263,7 @@ class FileSurveyor {
       if (const tabular::Cell& cell = saved_.cells[i]; !cell.unit.empty() && cell.text != "0")
         unit_.append(" ").append(cell.unit);
     saved_.unit = unit_;
+    saved_.balance_unit = saved_.cells[SavedRow::kBalance].unit;
   }
 
   bool is_balance_line() const {
@@ -396,7 +397,7 @@ void SavedRow::save(std::string& item) const {
   pack(item, number);
   item += static_cast<char>(kind);
   item.append(reinterpret_cast<const char*>(&marks), sizeof marks);
-  for (const std::string_view one : {exclusion, unit, text}) pack_text(item, one);
+  for (const std::string_view one : {exclusion, unit, balance_unit, text}) pack_text(item, one);
   for (const tabular::Cell& cell : cells) {
     item += static_cast<char>(cell.type);
     pack_text(item, cell.text);
@@ -407,7 +408,7 @@ void SavedRow::load(std::string_view item) {
   number = unpack<std::uint64_t>(item);
   kind = static_cast<Kind>(unpack<std::uint8_t>(item));
   item.remove_prefix(item.copy(reinterpret_cast<char*>(&marks), sizeof marks));
-  for (std::string_view* one : {&exclusion, &unit, &text}) *one = unpack_text(item);
+  for (std::string_view* one : {&exclusion, &unit, &balance_unit, &text}) *one = unpack_text(item);
   cells.clear();
   while (!item.empty()) cells.push_back({static_cast<CellType>(unpack<std::uint8_t>(item)), unpack_text(item)});
 }

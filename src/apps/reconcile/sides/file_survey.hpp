@@ -51,6 +51,7 @@ struct SavedRow {
     bool has_booking_date = false;
   } marks;
   std::string_view unit;  // what the amount's format or the entry's type says about its currency and sign
+  std::string_view balance_unit;
   std::string_view text;  // the start of the whole row, unless it is data
   std::vector<tabular::Cell> cells;
 

@@ -52,14 +52,19 @@ FilterResult FilterSurvey::apply_to_entry(const tabular::Row& row, FilterResult 
       row.at(statement_column("reversal")).text == "true" && (marks.is_excluded_alone || !selects_reversals_);
   if (!marks.is_reversal && (own.exclusion.empty() || row.at(statement_column("batch")).text.empty())) return own;
 
-  std::string_view amount = row.at(statement_column("amount")).text;
-  const std::string opposite = consume(amount, "-") ? std::string(amount) : fmt::format("-{}", amount);
-  FilterResult known = apply_filters(rules_.file_conditions, rules_, [&](std::size_t i) -> tabular::Cell {
-    const std::size_t column = columns_[i];
-    if (marks.is_reversal && column == statement_column("amount")) return {tabular::CellType::number, opposite};
-    const bool is_known = marks.is_reversal ? is_shared_column(column) : !is_detail_column(column);
-    return is_known ? row.at(column) : tabular::Cell{tabular::CellType::error, "#UNKNOWN"};
-  });
+  // Fees can change the amount of a return, so only its direction is known to be the opposite of its payment's.
+  const bool is_debit = row.at(statement_column("amount")).text.starts_with('-');
+  const auto apply_with = [&](std::string_view opposite) {
+    return apply_filters(rules_.file_conditions, rules_, [&](std::size_t i) -> tabular::Cell {
+      const std::size_t column = columns_[i];
+      if (marks.is_reversal && column == statement_column("amount"))
+        return {tabular::CellType::number, opposite.substr(is_debit ? 1 : 0)};
+      const bool is_known = marks.is_reversal ? is_shared_column(column) : !is_detail_column(column);
+      return is_known ? row.at(column) : tabular::Cell{tabular::CellType::error, "#UNKNOWN"};
+    });
+  };
+  FilterResult known = apply_with("-0.00001");
+  if (known.evidence != Evidence::none) known = apply_with("-1000000000000000");
   if (marks.is_reversal && !marks.is_excluded_alone && !known.exclusion.empty()) known.exclusion = kExcludedReturn;
   if (known.evidence != Evidence::none) return known;
   own.evidence = Evidence::none;

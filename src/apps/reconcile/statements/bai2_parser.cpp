@@ -122,6 +122,9 @@ class Bai2Parser final : public StatementParser {
     if (kind_->code != "49,") return {};
     if (stated_credits_) rows_.check_total("the total of credits", stated_credits_, rows_.totals().credits);
     if (stated_debits_) rows_.check_total("the total of debits", stated_debits_, rows_.totals().debits);
+    for (const auto& [summary, sum] : {std::pair(largest_summaries_[0], rows_.totals().credits),
+                                       std::pair(largest_summaries_[1], rows_.totals().debits)})
+      if (summary > sum) rows_.check_total("a summary", summary, sum);
     return rows_.end_statement(false);
   }
 
@@ -152,6 +155,7 @@ class Bai2Parser final : public StatementParser {
     if (statement.currency.empty()) statement.currency = group_currency_;
     stated_credits_.reset();
     stated_debits_.reset();
+    largest_summaries_ = {};
     while (!record.empty()) {
       const std::string_view type = consume_bai_field(record);
       if (type.empty()) continue;  // Some banks end a record with one comma too many.
@@ -162,6 +166,8 @@ class Bai2Parser final : public StatementParser {
       if (type == "015") statement.closing = amount;
       if (type == "100") stated_credits_ = amount;
       if (type == "400") stated_debits_ = amount;
+      if (const int code = parse_int<int>(type).value_or(0); amount && code > 100 && code < 700 && code != 400)
+        largest_summaries_[code > 400 ? 1 : 0] = std::max(largest_summaries_[code > 400 ? 1 : 0], *amount);
     }
   }
 
@@ -200,6 +206,7 @@ class Bai2Parser final : public StatementParser {
   std::string date_, group_currency_;
   std::array<Amount, 4> control_totals_;  // by depth, in minor units
   std::optional<Amount> stated_credits_, stated_debits_;
+  std::array<Amount, 2> largest_summaries_;  // of one category of credits, and of debits
 };
 
 }  // namespace

@@ -194,7 +194,7 @@ class CamtParser final : public StatementParser {
       else if (is_opening && (!statement.opening || (type == "OPBD" && !has_booked_opening_)))
         statement.opening = amount;
       else if (type == "CLBD" || (!is_opening && !has_booked_closing_)) statement.closing = amount;
-      rows_.add_day(values_[kBalanceDate].substr(0, 10));
+      if (type != "PRCD") rows_.add_day(values_[kBalanceDate].substr(0, 10));
       has_own_opening_ |= type == "OPBD" || type == "PRCD";
       has_booked_opening_ |= type == "OPBD";
       has_booked_closing_ |= type == "CLBD";
@@ -330,6 +330,7 @@ class CamtParser final : public StatementParser {
     check_summary(kStatedDebits, "the total of debits", totals_.debits, of_rows.debits);
     Statement& statement = rows_.statement();
     statement.series = element;
+    statement.is_interim = element != "Stmt" && !has_booked_closing_;
     statement.number = parse_int<std::int64_t>(either(kCamtNumber, kCamtLegalNumber));
     if (statement.number < 0 || statement.number == INT64_MAX) statement.number.reset();
     statement.page = page_;
