@@ -91,9 +91,11 @@ class FileRecordReader {
     if (rules_.file.opening_labels.empty()) {
       statement().closing = closing;
       statement().is_closing_stated = true;
-    } else if (std::ranges::count(file_.statements, closing, &Statement::closing) == 0) {
+    }
+    if (total_balance_.value_or(*closing) != *closing ||
+        std::ranges::count(file_.statements, closing, &Statement::closing) == 0) {
       caveats.doubts.push_back(
-          fmt::format("the balance column ends with {}, but no closing line does.", closing->to_text()));
+          fmt::format("the balance column ends with {}, but the total or closing line does not.", closing->to_text()));
     }
   }
 
@@ -285,6 +287,8 @@ class FileRecordReader {
     else if (total && equals_a_sum(*total)) report_other(RowClass::not_data, "correct total");
     else report_other(RowClass::wrong_total, "the readable rows above this total add up to " + describe_sums());
     has_section_ended_ |= has_amount;
+    if (row_.number > file_.last_data_row && is_filled(row_.cells[SavedRow::kBalance]))
+      total_balance_ = read_money(SavedRow::kBalance, "");
   }
 
   void read_malformed() {
@@ -430,6 +434,7 @@ class FileRecordReader {
   RunningSum section_;  // since the last total that a data row follows
   bool has_section_ended_ = false;
   bool has_foreign_row_ = false;
+  std::optional<Amount> total_balance_;  // in a total row below the entries
   Amount debit_;  // of the row that read_amount() read last; positive unless it is a reversal
   TimeSpan booked_;                 // when the current row can have been booked
   std::uint64_t unplaced_row_ = 0;  // a row that may belong to the balance at the end of the period, or not

@@ -19,6 +19,10 @@ bool is_ofx_entry(std::string_view name) { return name == "STMTTRN" || name == "
 // Most banks fill the time with midnight or noon, so only the day has a meaning.
 std::string ofx_date(std::string_view text) { return to_iso_date(consume_digits(text).substr(0, 8)); }
 
+bool has_time_of_day(std::string_view text) {
+  return text.size() >= 14 && text.substr(8, 6) != "000000" && text.substr(8, 6) != "120000";
+}
+
 class OfxParser final : public StatementParser {
  public:
   OfxParser(tabular::TextInput& input, StatementRows& rows) : input_(input), xml_(input), rows_(rows) {}
@@ -63,8 +67,10 @@ class OfxParser final : public StatementParser {
   // LEDGERBAL is often the balance at the time of the download, which says nothing about an earlier period.
   Result<void> end_statement() {
     Statement& statement = rows_.statement();
-    if (balance_day_ != statement.name || balance_day_.empty()) statement.closing.reset();
-    balance_day_.clear();
+    if (ofx_date(balance_time_) != statement.name || balance_time_.empty()) statement.closing.reset();
+    statement.is_interim = has_time_of_day(balance_time_) && balance_time_ < latest_time_;
+    balance_time_.clear();
+    latest_time_.clear();
     return rows_.end_statement(false);
   }
 
@@ -88,7 +94,7 @@ class OfxParser final : public StatementParser {
       if (open_tag_ == "DTSTART") rows_.statement().lists_every_day = true;
       if (open_tag_ == "DTEND") rows_.statement().name = ofx_date(text);
       if (open_tag_ == "BALAMT" && is_ledger_balance_) rows_.statement().closing = parse_statement_amount(text);
-      if (open_tag_ == "DTASOF" && is_ledger_balance_) balance_day_ = ofx_date(text);
+      if (open_tag_ == "DTASOF" && is_ledger_balance_) balance_time_ = text;
     }
     return {};
   }
@@ -108,6 +114,7 @@ class OfxParser final : public StatementParser {
                        values_[values_["REFNUM"].empty() ? "CHECKNUM" : "REFNUM"], values_["FITID"], values_["NAME"],
                        values_["ACCTID"], values_["MEMO"], values_["TRNTYPE"], is_pending ? "pending" : "booked"});
     }
+    if (has_time_of_day(values_["DTPOSTED"])) latest_time_ = std::max(latest_time_, values_["DTPOSTED"]);
     values_.clear();
     is_original_currency_ = false;
   }
@@ -118,7 +125,7 @@ class OfxParser final : public StatementParser {
   int depth_ = 0;
   std::string open_tag_;  // the latest tag, if it is a start tag
   std::string text_;      // that follows open_tag_
-  std::string balance_day_;
+  std::string balance_time_, latest_time_;  // of LEDGERBAL, and of the entries that state a time of day
   bool is_original_currency_ = false, is_ledger_balance_ = false;
   std::map<std::string_view, std::string> values_;  // of the open transaction
 };
