@@ -3,7 +3,6 @@
 #include "fabric/chaincode/chaincode_sandbox.hpp"
 
 #include <algorithm>
-#include <fstream>
 #include <ranges>
 
 namespace hanse::fabric {
@@ -120,12 +119,6 @@ SandboxPlan ChaincodeSandbox::plan(std::vector<std::string> argv, std::vector<st
   plan.directory = directory.empty() ? home : directory;
   plan.log_file = log_file;
   return plan;
-}
-
-PortRange ephemeral_ports() {
-  PortRange range;
-  std::ifstream("/proc/sys/net/ipv4/ip_local_port_range") >> range.first >> range.last;
-  return range;
 }
 
 std::vector<std::string> inherited_variables(const std::vector<std::string>& names) {

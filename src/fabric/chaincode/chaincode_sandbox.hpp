@@ -43,9 +43,6 @@ class ChaincodeSandbox {
   std::vector<std::string> variables_;
 };
 
-// Returns the ports that the kernel assigns to a server that asks for any. Gradle connects to its daemon on one.
-PortRange ephemeral_ports();
-
 // Returns NAME=VALUE for each of the variables that this process has.
 std::vector<std::string> inherited_variables(const std::vector<std::string>& names);
 

@@ -9,6 +9,7 @@
 #include "base/text_encoding.hpp"
 #include "fabric/chaincode/sample.hpp"
 #include "os/files.hpp"
+#include "os/tcp_ports.hpp"
 
 namespace hanse::fabric {
 namespace {
@@ -125,7 +126,7 @@ void Chaincodes::check_sandbox() {
 Result<void> Chaincodes::build_program(const Package& package, const std::stop_token& stop) const {
   const auto sandbox = TRY(ChaincodeSandbox::create_if_needed(
       settings_.external.sandbox, nullptr, Installation::current,
-      {.writable = {path_of(package.id)}, .ports = {ephemeral_ports()}}, builders_.scratch()));
+      {.writable = {path_of(package.id)}, .ports = unused_ephemeral_ports()}, builders_.scratch()));
   return sandbox ? build(program_of(package), *sandbox, builders_.log_file(), stop) : build(program_of(package), stop);
 }
 

@@ -13,6 +13,7 @@
 #include "fabric/wire/envelopes.hpp"
 #include "os/directories.hpp"
 #include "os/files.hpp"
+#include "os/tcp_ports.hpp"
 
 namespace hanse::fabric {
 namespace {
@@ -167,7 +168,7 @@ Result<BuilderOutcome> ExternalBuilders::build(const RawPackage& raw, const fs::
   for (const ExternalBuilder& builder : settings_.builders) {
     auto sandbox = TRY(ChaincodeSandbox::create_if_needed(
         settings_.sandbox, &builder, Installation::current,
-        {.writable = {steps.source, steps.metadata, steps.built, steps.released}, .ports = {ephemeral_ports()}},
+        {.writable = {steps.source, steps.metadata, steps.built, steps.released}, .ports = unused_ephemeral_ports()},
         scratch()));
     steps.sandbox.reset();
     if (sandbox) steps.sandbox.emplace(std::move(*sandbox));

@@ -11,7 +11,6 @@
 #include <filesystem>
 #include <fstream>
 #include <future>
-#include <sstream>
 
 #include "apps/deploy/agent/systemd.hpp"
 #include "apps/deploy/file/section.hpp"
@@ -19,6 +18,7 @@
 #include "net/address.hpp"
 #include "os/file_lock.hpp"
 #include "os/poll_until.hpp"
+#include "os/tcp_ports.hpp"
 
 namespace hanse::deploy {
 namespace {
@@ -57,18 +57,9 @@ Result<int> open_listener(const WantedPort& port) {
 
 // Returns the sockets that listen on the port, named as the links in /proc/PID/fd name them.
 std::set<std::string> sockets_listening_on(std::uint16_t port) {
-  constexpr std::string_view kListenState = "0A";
-  const std::string suffix = fmt::format(":{:04X}", port);
   std::set<std::string> sockets;
-  for (const char* path : {"/proc/net/tcp", "/proc/net/tcp6"}) {
-    std::ifstream table(path);
-    for (std::string line; std::getline(table, line);) {
-      std::istringstream row(line);
-      std::array<std::string, 10> columns;
-      for (std::string& column : columns) row >> column;
-      if (columns[1].ends_with(suffix) && columns[3] == kListenState) sockets.insert("socket:[" + columns[9] + "]");
-    }
-  }
+  for (const auto& [listening, inode] : listening_sockets())
+    if (listening == port) sockets.insert("socket:[" + inode + "]");
   return sockets;
 }
 
