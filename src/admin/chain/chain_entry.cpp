@@ -20,6 +20,7 @@
 #include "node/folder/config_edit.hpp"
 #include "node/folder/group_status.hpp"
 #include "node/folder/paths.hpp"
+#include "node/folder/store_state.hpp"
 #include "os/files.hpp"
 
 namespace hanse::admin {
@@ -32,7 +33,7 @@ Result<void> check_genesis(const node::GroupFolder& group, const Genesis& genesi
   const auto key = TRY(load_key_file(group.key_file));
   if (key.suite != genesis.config.suite)
     return fail(Code::bad_config, "{} uses a different crypto suite from group {}", group.key_file, group.id);
-  if (!node::path_exists(group.data_folder + ".initialised")) return {};
+  if (node::store_state(group.data_folder) == node::StoreState::unused) return {};
   const auto old = TRY(Genesis::load(group.genesis_file));
   const std::string difference = genesis_difference(old.to_text(), genesis.to_text());
   if (difference.empty()) return {};

@@ -23,6 +23,7 @@
 #include "node/folder/pending_operation.hpp"
 #include "node/folder/recovery/backup.hpp"
 #include "node/folder/store_directory.hpp"
+#include "node/folder/store_state.hpp"
 #include "node/group/health/expiry.hpp"
 #include "os/files.hpp"
 #include "protocol/genesis.hpp"
@@ -61,7 +62,7 @@ void look_at_group_key(const node::GroupFolder& group, const Result<Genesis>& ge
   if (!key)
     return out.push_back({true, "key", key.error().text, "restore node.key; the node's identity depends on it"});
   const std::string id = to_hex(key->public_key);
-  const auto writer = read_small_file(group.data_folder + ".initialised");
+  const auto writer = node::read_store_owner(group.data_folder).value_or(std::nullopt);
   const bool has_run = writer && *writer == id;  // what it is in the group it finds out by itself
   if (writer && !writer->empty() && !has_run)
     out.push_back({true, "key",
@@ -172,20 +173,20 @@ std::string fix_of_missing_store(const std::string& data, const node::NodeConfig
 }
 
 void look_at_store(const std::string& data, const Patient& node, Findings& out) {
-  const bool there = node::path_exists(data + "/CURRENT");
-  if (node::path_exists(data + ".lost"))
+  const node::StoreState state = node::store_state(data);
+  if (state == node::StoreState::lost)
     out.push_back(
         {false, "data", data + " is marked as lost",
          "start the node to replace the database and download the missing blocks. Warning: the node cannot vote "
          "again unless a quorum of other sealers is running with intact data",
          "docs/operate/runbooks/recovery.md#lost-disk"});
-  else if (!there && node::path_exists(data + ".initialised"))
+  else if (state == node::StoreState::missing)
     out.push_back({true, "data", data + " is missing, but this node has voted", fix_of_missing_store(data, node.config),
                    node.config.storage == node::StorageEngine::tikv ? "docs/operate/runbooks/sites.md#lost-journal"
                                                                     : "docs/operate/runbooks/recovery.md#lost-disk"});
   look_at_leftovers(data, out);
   look_at_copy(data, node.config.folder, out);
-  if (!there || node.pid) return;
+  if (state != node::StoreState::present || node.pid) return;
   if (const auto holder = holder_of(data + "/LOCK"))
     return out.push_back({true, "data", fmt::format("process {} has {} open, but is not this node", *holder, data),
                           "stop that process first", runbook_for("health")});

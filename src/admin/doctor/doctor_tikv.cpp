@@ -34,7 +34,8 @@ void look_at_tikv(const Patient& node, Findings& out) {
       out.push_back({false, "disk", fmt::format("TiKV store {} is over 80% full", store.address),
                      "add a store or free disk space", "docs/operate/runbooks/sites.md#tikv-is-low-on-space"});
   for (const GroupStorage& group : status->groups)
-    if (group.was_started && std::ranges::none_of(group.databases, &kv::TikvDatabase::is_current))
+    if ((group.state == node::StoreState::present || group.state == node::StoreState::missing) &&
+        std::ranges::none_of(group.databases, &kv::TikvDatabase::is_current))
       out.push_back({true, "data", fmt::format("the ledger of group {} is not in this TiKV cluster", group.group),
                      "check [tikv] endpoints and keyspace in config.ini; if they are right, restore a backup",
                      "docs/operate/runbooks/sites.md#tikv-lost-data"});

@@ -16,6 +16,7 @@
 #include "node/folder/group_status.hpp"
 #include "node/folder/paths.hpp"
 #include "node/folder/recovery/backup.hpp"
+#include "node/folder/store_state.hpp"
 #include "os/directories.hpp"
 #include "os/files.hpp"
 #include "server/lock/node_lock.hpp"
@@ -164,10 +165,10 @@ Result<void> check_node_keys(ConfigFile& facts, const std::string& source, const
 // The mark keeps the node from starting a second history if the restore is interrupted before the databases.
 Result<void> mark_databases_as_missing(ConfigFile& facts, const node::NodeConfig& config) {
   for (const node::GroupFolder& group : config.groups) {
-    const std::string id = facts.text_or(group.id, "node", ""), mark = group.data_folder + ".initialised";
-    if (id.empty() || node::path_exists(mark)) continue;
+    const std::string id = facts.text_or(group.id, "node", "");
+    if (id.empty() || TRY(node::read_store_owner(group.data_folder))) continue;
     TRY(make_directories(node::folder_of(group)));
-    TRY(write_small_file(mark, id, kPublicMode));
+    TRY(node::write_store_owner(group.data_folder, id));
   }
   return {};
 }

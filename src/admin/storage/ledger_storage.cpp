@@ -176,9 +176,8 @@ Result<StorageStatus> storage_status(const std::string& node_folder) {
   }
   for (const node::GroupFolder& group : config.groups) {
     if (group.status == node::GroupStatus::removed) continue;
-    GroupStorage& one = status.groups.emplace_back(GroupStorage{group.id, group.data_folder});
-    one.was_started = node::path_exists(group.data_folder + ".initialised");
-    one.exists = node::path_exists(group.data_folder + "/CURRENT");
+    GroupStorage& one =
+        status.groups.emplace_back(GroupStorage{group.id, group.data_folder, node::store_state(group.data_folder)});
     if (!status.tikv) continue;
     const auto owner = TRY(tikv_owner_of(group));
     one.databases = TRY(kv::tikv_databases(node::cluster_of(config.tikv), owner));

@@ -6,15 +6,15 @@
 #include "base/notify.hpp"
 #include "node/folder/recovery/move_ledger.hpp"
 #include "node/folder/recovery/restore_backup.hpp"
+#include "node/folder/store_state.hpp"
 #include "storage/kv/tikv/tikv_admin.hpp"
 
 namespace hanse::admin {
 
 struct GroupStorage {
   std::string group, directory;             // The directory has the ledger, or its journal.
-  std::vector<kv::TikvDatabase> databases;  // Empty on RocksDB.
-  bool was_started = false;                 // True if the node has ever created the directory.
-  bool exists = false;
+  node::StoreState state = node::StoreState::unused;
+  std::vector<kv::TikvDatabase> databases = {};  // Empty on RocksDB.
 };
 
 struct StorageStatus {

@@ -37,7 +37,8 @@ std::string render_tikv_store(const kv::TikvStoreInfo& store, JsonWriter& json) 
 std::string render_group_storage(const admin::GroupStorage& group, bool is_on_tikv, JsonWriter& json) {
   std::string text = fmt::format("{}  {} in {}\n", group.group, is_on_tikv ? "journal" : "ledger", group.directory);
   json.begin_object().key("group").text(group.group).key("directory").text(group.directory);
-  const bool is_missing = !group.exists && (group.was_started || !group.databases.empty());
+  const bool is_missing =
+      group.state == node::StoreState::missing || (group.state == node::StoreState::unused && !group.databases.empty());
   if (is_missing) text += fmt::format("{}  that directory is missing; run `hanse doctor` on this node\n", group.group);
   json.key("missing").boolean(is_missing).key("databases").begin_array();
   for (const auto& [prefix, is_current, is_partial] : group.databases) {

@@ -8,25 +8,22 @@
 #include "keys/key_file.hpp"
 #include "node/folder/channel_stores.hpp"
 #include "node/folder/group_status.hpp"
-#include "node/folder/paths.hpp"
 #include "node/folder/pending_operation.hpp"
-#include "node/folder/store_directory.hpp"
-#include "os/files.hpp"
+#include "node/folder/store_state.hpp"
 
 namespace hanse::node {
 namespace {
 
 namespace fs = std::filesystem;
 
-bool was_used(const std::string& store) {
-  return path_exists(store + "/CURRENT") || path_exists(store + ".initialised") || path_exists(store + ".lost");
-}
+bool was_used(const std::string& store) { return store_state(store) != StoreState::unused; }
 
 // Returns true if the directory has a database of the same genesis that was written under the same node key.
 bool has_ledger_of(const fs::path& directory, const GroupFolder& group) {
-  auto writer = read_small_file(directory / "data.initialised");
-  if (!writer) writer = read_small_file(directory / "journal.initialised");
-  const auto genesis = writer ? Genesis::load(directory / "genesis") : pass(writer);
+  auto writer = read_store_owner(directory / "data").value_or(std::nullopt);
+  if (!writer) writer = read_store_owner(directory / "journal").value_or(std::nullopt);
+  if (!writer) return false;
+  const auto genesis = Genesis::load(directory / "genesis");
   if (!genesis || genesis->config.group_id != group.id) return false;
   const auto own = identity_of(group, group.genesis_file);
   return own && *writer == to_hex(own->key.public_key) && own->genesis.to_text() == genesis->to_text();
@@ -74,7 +71,7 @@ Result<void> check_no_partial_restore(const NodeConfig& config) {
       return fail(Code::bad_config, "`{}` was interrupted: run it again, or delete {} to abandon it", operation.command,
                   operation.file);
   for (const GroupFolder& group : config.groups)
-    if (path_exists(group.data_folder + ".importing"))
+    if (store_state(group.data_folder) == StoreState::importing)
       return fail(Code::bad_config, "`hanse migrate ethereum switch` was interrupted in {}: run it again",
                   folder_of(group));
   std::vector<std::string> stores;
@@ -84,7 +81,7 @@ Result<void> check_no_partial_restore(const NodeConfig& config) {
     if (std::error_code ignored; !fs::exists(group.data_folder + ".fetched", ignored))  // the node finishes a snapshot
       stores.push_back(group.data_folder);
   for (const std::string& store : stores)
-    if (is_incomplete(store))
+    if (store_state(store) == StoreState::incomplete)
       return fail(Code::bad_config,
                   "the restore of {} was interrupted: run `hanse restore`{} again, or empty that directory", store,
                   config.storage == StorageEngine::tikv ? " or `hanse storage rebuild-journal`" : "");

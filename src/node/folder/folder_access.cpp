@@ -10,6 +10,7 @@
 #include "node/folder/channel_stores.hpp"
 #include "node/folder/encrypted_node.hpp"
 #include "node/folder/node_config.hpp"
+#include "node/folder/store_state.hpp"
 #include "storage/kv/access_check.hpp"
 
 namespace hanse::node {
@@ -32,7 +33,7 @@ std::vector<Part> parts_of(const NodeConfig& config) {
     parts.push_back({file});
   for (const GroupFolder& group : config.groups)
     for (const std::string& path :
-         {group.genesis_file, group.key_file, group.data_folder, group.data_folder + ".initialised"})
+         {group.genesis_file, group.key_file, group.data_folder, owner_file(group.data_folder)})
       parts.push_back({path});
   const ChannelFiles channels{config.folder};
   for (const std::string& path : {channels.settings_file(), channels.data_folder(), channels.packages_folder(),

@@ -22,9 +22,6 @@ namespace {
 
 namespace fs = std::filesystem;
 
-std::string initialised(const std::string& folder) { return folder + ".initialised"; }
-std::string lost(const std::string& folder) { return folder + ".lost"; }
-std::string lost_in_tikv(const std::string& folder) { return folder + ".lost-tikv"; }
 std::string kept_config(const std::string& folder) { return folder + ".config"; }
 
 Result<void> set_aside(const std::string& folder, const Log& log) {
@@ -46,7 +43,7 @@ std::uint64_t add_votes_lost(ledger::ConsensusLog& log, kv::WriteBatch& batch,
 // This process may be a standby, so the cluster is left alone until the ledger is opened.
 Result<void> begin_journal(const StorePlace& place) {
   const auto journal = TRY(kv::open_rocksdb(place.folder, place.memory));
-  const bool is_cluster_damaged = path_exists(lost_in_tikv(place.folder));
+  const bool is_cluster_damaged = is_tikv_data_lost(place.folder);
   TRY(kv::plan_tikv_start(*journal, is_cluster_damaged ? kv::TikvStart::new_database : kv::TikvStart::rebuild));
   auto log = TRY(ledger::ConsensusLog::load(*journal->snapshot()));
   kv::WriteBatch batch;
@@ -80,8 +77,8 @@ Result<void> replace_lost(const StorePlace& place, const Log& log) {
     return fail(
         Code::bad_config,
         "{} is marked as lost, and the group has no quorum without this node; restore it from a backup and remove {}",
-        place.folder, lost(place.folder));
-  const auto why = read_small_file(lost(place.folder));
+        place.folder, lost_file(place.folder));
+  const auto why = read_small_file(lost_file(place.folder));
   log.error(
       "replacing {} ({}); this node will fetch blocks from other members, and will not vote until all blocks it may "
       "have voted on are decided",
@@ -90,21 +87,18 @@ Result<void> replace_lost(const StorePlace& place, const Log& log) {
 }
 
 // The key decides whose votes the log holds: with another key they would be forgotten.
-Result<void> check_mark(const StorePlace& place) {
+Result<void> check_mark(const StorePlace& place, StoreState state) {
   const std::string of_other_engine = fs::path(place.folder).replace_filename(place.tikv ? "data" : "journal");
-  if (path_exists(initialised(of_other_engine)))
+  if (TRY(read_store_owner(of_other_engine)))
     return fail(Code::bad_config,
                 "this node's ledger is {}; if `hanse storage move` was interrupted, run it again; otherwise revert the "
                 "change to [storage] engine",
                 place.tikv ? "in " + of_other_engine : "in TiKV");
-  const std::string mark = initialised(place.folder);
-  if (!path_exists(mark)) return {};
-  const auto writer = TRY(read_small_file(mark));
-  const std::string self = to_hex(place.self);
-  if (!writer.empty() && writer != self)
+  const std::string owner = TRY(read_store_owner(place.folder)).value_or(""), self = to_hex(place.self);
+  if (!owner.empty() && owner != self)
     return fail(Code::bad_config, "{} belongs to node key {:.16}…, but node.key is {:.16}…; restore the original key",
-                place.folder, writer, self);
-  if (path_exists(place.folder + "/CURRENT")) return {};
+                place.folder, owner, self);
+  if (state != StoreState::missing) return {};
   if (place.tikv)
     return fail(Code::bad_config,
                 "{} is missing, but this node has already voted; put the directory back or run `hanse storage "
@@ -115,22 +109,21 @@ Result<void> check_mark(const StorePlace& place) {
       "{} is missing, but this node has already voted; put the directory back or run `hanse restore`. Without a "
       "backup, rename {} to {} to fetch the blocks from other members. Do this only if the other sealers form a "
       "quorum; see docs/operate/runbooks/recovery.md#lost-disk",
-      place.folder, mark, lost(place.folder));
+      place.folder, owner_file(place.folder), lost_file(place.folder));
 }
 
 Result<std::unique_ptr<kv::KvStore>> open_once(const StorePlace& place, const Log& log) {
   for (const std::string& path :
-       {place.folder, initialised(place.folder), lost(place.folder), kept_config(place.folder)})
+       {place.folder, owner_file(place.folder), lost_file(place.folder), kept_config(place.folder)})
     TRY(kv::check_access(path));
-  if (is_incomplete(place.folder))
+  const StoreState state = store_state(place.folder);
+  if (state == StoreState::incomplete || state == StoreState::importing)
     return fail(Code::bad_config, "the restore of {} was interrupted: run `hanse restore` again", place.folder);
-  TRY(path_exists(lost(place.folder)) ? replace_lost(place, log) : check_mark(place));
+  TRY(state == StoreState::lost ? replace_lost(place, log) : check_mark(place, state));
   TRY(make_directories(place.folder));
   auto store = TRY(kv::open_rocksdb(place.folder, place.memory));
-  const std::string mark = initialised(place.folder);
-  std::error_code error;
-  if (path_exists(mark) && fs::file_size(mark, error) > 0) return store;
-  TRY(write_small_file(mark, to_hex(place.self), kPublicMode));
+  if (TRY(read_store_owner(place.folder)).value_or("").empty())
+    TRY(write_store_owner(place.folder, to_hex(place.self)));
   return store;
 }
 
@@ -222,18 +215,15 @@ Result<void> replace_store(const StorePlace& place, const Log& log) {
                 "cannot replace {}: the disk is not writable or has less than {} MiB left; free some disk space",
                 place.folder, kv::kSpareBytes >> 20);
   // The mark keeps a new database that lacks its VotesLostRecord from being used after a crash.
-  if (!path_exists(lost(place.folder))) TRY(give_up_store(place.folder, "its replacement was interrupted"));
+  if (store_state(place.folder) != StoreState::lost)
+    TRY(give_up_store(place.folder, "its replacement was interrupted"));
   TRY(set_aside(place.folder, log));
   TRY(begin_again(place));
   std::error_code error;
-  fs::remove(lost(place.folder), error);
-  if (error) return fail(Code::io, "cannot remove {}: {}", lost(place.folder), error.message());
+  fs::remove(lost_file(place.folder), error);
+  if (error) return fail(Code::io, "cannot remove {}: {}", lost_file(place.folder), error.message());
   TRY(sync_path(fs::path(place.folder).parent_path().string()));
-  return remove_tree(lost_in_tikv(place.folder));
-}
-
-bool is_given_up(const std::string& folder) {
-  return path_exists(lost(folder)) || !path_exists(folder + "/CURRENT") || is_incomplete(folder);
+  return remove_tree(lost_tikv_file(place.folder));
 }
 
 Result<std::uint64_t> note_votes_lost(ledger::Ledger& ledger, std::optional<ordering::RestoredBackup> backup) {
@@ -241,15 +231,6 @@ Result<std::uint64_t> note_votes_lost(ledger::Ledger& ledger, std::optional<orde
   const std::uint64_t question = add_votes_lost(ledger.log(), batch, backup);
   TRY(ledger.write(batch, true));
   return question;
-}
-
-Result<void> give_up_store(const std::string& folder, const std::string& why) {
-  return write_small_file(lost(folder), why, kPublicMode);
-}
-
-Result<void> give_up_tikv_data(const std::string& folder, const std::string& why) {
-  TRY(write_small_file(lost_in_tikv(folder), why, kPublicMode));
-  return give_up_store(folder, why);
 }
 
 Result<std::unique_ptr<kv::KvStore>> open_store(const StorePlace& place, const Log& log) {

@@ -6,11 +6,8 @@
 // and a new ledger begins with the record that the votes are lost; blocks come from the others, and the core knows when
 // it may vote again.
 //
-//   data.initialised   the node id that wrote data
+// Besides the marker files of store_state.hpp, there are:
 //   data.config        the newest configuration that this node was in: a store that cannot be read does not tell it
-//   data.lost          why data is not to be used any more; a new ledger is begun at the next start
-//   journal.lost-tikv  set with journal.lost if the data in TiKV is damaged too; otherwise the node resumes from it
-//   data.importing     an imported ledger is being installed (recovery/install_import.hpp)
 //   data.damaged-…     what was set aside, with the time; nothing reads it again
 #pragma once
 
@@ -19,6 +16,7 @@
 
 #include "base/log.hpp"
 #include "node/folder/node_config.hpp"
+#include "node/folder/store_state.hpp"
 #include "protocol/genesis.hpp"
 #include "scheduling/ordering/restored_backup.hpp"
 #include "storage/kv/kv_store.hpp"
@@ -72,15 +70,7 @@ bool takes_writes(const std::string& folder);
 // question of its VotesLostRecord. With `backup` it may also vote once it has the blocks of all other members.
 Result<std::uint64_t> note_votes_lost(ledger::Ledger& ledger, std::optional<ordering::RestoredBackup> backup = {});
 
-// There is no store, or a mark that says not to use it.
-bool is_given_up(const std::string& folder);
-
 // By the ledger of a node that is silent; what stands there is set aside.
 Result<void> replace_store(const StorePlace& place, const Log& log);
-
-// From the next start on the store is not used any more. Durable when it returns.
-Result<void> give_up_store(const std::string& folder, const std::string& why);
-// Also records that the node must not resume from its data in TiKV.
-Result<void> give_up_tikv_data(const std::string& folder, const std::string& why);
 
 }  // namespace hanse::node

@@ -143,9 +143,7 @@ Result<FileDescriptor> lock_destination(const std::string& to) {
   return lock;
 }
 
-bool has_ever_run(const GroupFolder& group) {
-  return path_exists(group.data_folder) || path_exists(group.data_folder + ".initialised");
-}
+bool has_ever_run(const GroupFolder& group) { return store_state(group.data_folder) != StoreState::unused; }
 
 std::string wanted_file(const std::string& data) { return data + ".copy.wanted"; }
 std::string refused_file(const std::string& data) { return data + ".copy.refused"; }
@@ -155,8 +153,8 @@ std::string refused_file(const std::string& data) { return data + ".copy.refused
 Result<void> copy_closed_store(const GroupFolder& group) {
   std::error_code ignored;
   fs::remove_all(copy_folder(group.data_folder), ignored);
-  if (!fs::exists(group.data_folder + "/CURRENT", ignored) || is_incomplete(group.data_folder))
-    return fail(Code::not_found, "{} contains no database", group.data_folder);
+  if (is_given_up(group.data_folder))
+    return fail(Code::not_found, "{} contains no database, or is marked as lost", group.data_folder);
   const auto store = TRY(kv::open_rocksdb(group.data_folder));
   return store->copy_to(copy_folder(group.data_folder));
 }

@@ -20,9 +20,6 @@
 namespace hanse::node {
 namespace {
 
-// While this file exists, the group cannot start, and everything in its database's directory can be replaced.
-std::string import_mark(const GroupFolder& group) { return group.data_folder + ".importing"; }
-
 bool is_first_standby(const NodeConfig& config) { return config.failover.port && config.failover.begins_as_standby; }
 
 Result<std::optional<ledger::Head>> stored_head(const kv::KvStore& store) {
@@ -52,7 +49,8 @@ Result<bool> needs_import(const NodeConfig& config, const GroupFolder& group, co
   if (config.storage == StorageEngine::memory)
     return fail(Code::not_supported, "{} stores its blocks in memory; set [storage] engine = rocksdb first",
                 config.folder);
-  if (path_exists(import_mark(group))) return true;
+  const StoreState state = store_state(group.data_folder);
+  if (state == StoreState::importing) return true;
   TRY(check_ledger_location(config, group));
   const auto refuse = [&](std::string_view why) {
     return fail(Code::refused, "cannot import into {}: {}", folder_of(group), why);
@@ -61,11 +59,9 @@ Result<bool> needs_import(const NodeConfig& config, const GroupFolder& group, co
   const bool is_same = own.to_text() == genesis.to_text();
   if (own.imported && !is_same) return refuse("it has the genesis of another import; create a new chain");
   if (is_same && is_first_standby(config)) return false;
-  const std::string& data = group.data_folder;
-  if (path_exists(data + ".lost") || path_exists(data + ".fetched") || is_incomplete(data) ||
-      (path_exists(data + ".initialised") && is_given_up(data)))
+  if ((state != StoreState::unused && state != StoreState::present) || path_exists(group.data_folder + ".fetched"))
     return refuse("its database was lost or is being replaced; see docs/operate/runbooks/recovery.md#lost-disk");
-  if (is_given_up(data)) return true;
+  if (state == StoreState::unused) return true;
   const auto [head, has_votes, was_paired] = TRY(find_ledger(config, group));
   if (is_same && head && !head->lacks_state) return false;
   if (head && head->number > head->genesis_number)
@@ -89,8 +85,7 @@ Result<void> set_previous_aside(const GroupFolder& group) {
     if (is_own_volume(data) || path_exists(aside)) TRY(move_damaged_store(data));
     else TRY(rename_path(data, aside));
   }
-  for (const std::string& path :
-       {data + ".initialised", data + ".config", data + ".identity", folder_of(group) + "/index"})
+  for (const std::string& path : {owner_file(data), data + ".config", data + ".identity", folder_of(group) + "/index"})
     TRY(remove_tree(path));
   return sync_path(folder_of(group));
 }
@@ -136,12 +131,12 @@ Result<bool> install_import(const NodeConfig& config, const GroupFolder& group, 
   if (!TRY(needs_import(config, group, genesis))) return false;
   TRY(check_finished(ledger_folder, genesis));
   const auto own = TRY(identity_of(group, group.genesis_file));
-  TRY(write_small_file(import_mark(group), "", kPublicMode));
+  TRY(write_small_file(importing_file(group.data_folder), "", kPublicMode));
   TRY(set_previous_aside(group));
   TRY(write_small_file(group.genesis_file, genesis.to_text(), kPublicMode));
   if (!is_first_standby(config))
     TRY(fill_with_import(config, place_of(config, group, genesis, own.key.public_key, {}), ledger_folder, on_progress));
-  TRY(remove_tree(import_mark(group)));
+  TRY(remove_tree(importing_file(group.data_folder)));
   TRY(sync_path(folder_of(group)));
   return true;
 }

@@ -42,8 +42,8 @@ std::string other_engine_folder(const NodeConfig& config, const GroupFolder& gro
 Result<void> check_movable(const NodeConfig& config, const GroupFolder& group, bool may_have_started) {
   const std::string target = other_engine_folder(config, group);
   if (!may_have_started && !can_fill(target)) return fail(Code::bad_config, "{} already exists; move it away", target);
-  const bool has_run = path_exists(group.data_folder + ".initialised") || path_exists(group.data_folder + ".lost");
-  if (!has_run || !is_given_up(group.data_folder)) return {};
+  const StoreState state = store_state(group.data_folder);
+  if (state == StoreState::unused || state == StoreState::present) return {};
   return fail(Code::bad_config, "{} is missing or damaged; recover it first", group.data_folder);
 }
 
@@ -68,8 +68,8 @@ Result<MovedLedger> copy_ledger(const StorePlace& from, const StorePlace& to, co
 
 // With both .initialised files present, the node does not start until the move is complete.
 Result<void> activate_copy(const std::string& from, const std::string& to) {
-  for (const char* suffix : {".config", ".initialised"})
-    if (path_exists(from + suffix)) TRY(copy_file_atomically(from + suffix, to + suffix));
+  if (path_exists(from + ".config")) TRY(copy_file_atomically(from + ".config", to + ".config"));
+  if (const auto owner = TRY(read_store_owner(from))) TRY(write_store_owner(to, *owner));
   return finish_filling(to);
 }
 
@@ -83,7 +83,7 @@ Result<std::optional<std::string>> retire_database(const std::string& folder) {
     for (int number = 2; entry_exists(*name); ++number) name = fmt::format("{}.moved-{}", folder, number);
     TRY(rename_path(folder, *name));
   }
-  for (const char* suffix : {".config", ".initialised"}) TRY(remove_tree(folder + suffix));
+  for (const std::string& path : {folder + ".config", owner_file(folder)}) TRY(remove_tree(path));
   TRY(sync_path(std::filesystem::path(folder).parent_path()));
   return name;
 }
@@ -144,7 +144,7 @@ Result<MoveReport> move_ledgers(const NodeConfig& config, const std::optional<Ti
   const auto current = TRY(is_switched ? config : switch_engine(config, to, report, on_progress));
   for (const GroupFolder& group : current.groups) {
     const std::string old = other_engine_folder(current, group);
-    if (!path_exists(old + ".initialised")) continue;
+    if (!TRY(read_store_owner(old))) continue;
     const auto leftover = TRY(retire_database(old));
     if (leftover) report.leftovers.push_back(*leftover);
   }

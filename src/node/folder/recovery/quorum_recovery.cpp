@@ -8,7 +8,6 @@
 #include "node/folder/closed_group.hpp"
 #include "node/folder/group_status.hpp"
 #include "node/folder/open_store.hpp"
-#include "node/folder/paths.hpp"
 
 namespace hanse::node {
 namespace {
@@ -156,10 +155,8 @@ std::string to_text(const ordering::LostLog& lost) {
 Result<LogState> inspect_log(const NodeConfig& config, const GroupFolder& group) {
   using enum LogState::Kind;
   const auto own = TRY(identify(config, group));
-  if (const std::string& data = group.data_folder; is_given_up(data)) {
-    const bool has_run = path_exists(data + ".initialised") || path_exists(data + ".lost");
-    return LogState{has_run ? lost : blank, own.key.public_key};
-  }
+  if (const StoreState state = store_state(group.data_folder); state != StoreState::present)
+    return LogState{state == StoreState::unused ? blank : lost, own.key.public_key};
   auto ledger = inspect_ledger_at(place_of(config, group, own.genesis, own.key.public_key, {}));
   if (!ledger && config.storage == StorageEngine::tikv && ledger.error().code == Code::not_found)
     return LogState{lost, own.key.public_key};

@@ -117,9 +117,9 @@ Result<BackedUpGroup> fill_store(ConfigFile& facts, const fs::path& from, const 
 // The index may describe blocks above the backup. A snapshot or data.lost would replace the restored database.
 Result<void> activate_store(const std::string& node_id, const GroupFolder& group) {
   const std::string& data = group.data_folder;
-  TRY(write_small_file(data + ".initialised", node_id, kPublicMode));
+  TRY(write_store_owner(data, node_id));
   for (const std::string& path :
-       {folder_of(group) + "/index", data + ".fetched", data + ".restoring", data + ".lost", data + ".lost-tikv"})
+       {folder_of(group) + "/index", data + ".fetched", data + ".restoring", lost_file(data), lost_tikv_file(data)})
     TRY(remove_tree(path));
   TRY(sync_path(folder_of(group)));
   return finish_filling(data);
@@ -145,7 +145,7 @@ Result<void> mark_as_missing(const GroupFolder& group) {
   const auto own = identity_of(group, group.genesis_file);
   if (!own || group.status != GroupStatus::running) return {};
   if (can_fetch_again({group.data_folder, own->genesis, own->key.public_key})) return {};
-  return write_small_file(group.data_folder + ".initialised", to_hex(own->key.public_key), kPublicMode);
+  return write_store_owner(group.data_folder, to_hex(own->key.public_key));
 }
 
 std::string restore_command(const std::string& from, const NodeConfig& config, const RestoreOptions& options) {
@@ -159,11 +159,11 @@ Result<BackedUpGroup> rebuild_journal(const NodeConfig& config, const GroupFolde
                                       const RestoreOptions& options) {
   const auto own = TRY(identity_of(group, group.genesis_file));
   const StorePlace place = place_of(config, group, own.genesis, own.key.public_key, {});
-  if (const std::string mark = place.folder + ".lost-tikv"; path_exists(mark))
+  if (is_tikv_data_lost(place.folder))
     return fail(
         Code::refused,
         "{} marks the data in TiKV as damaged; restore a backup, or delete that file if the cluster has been repaired",
-        mark);
+        lost_tikv_file(place.folder));
   TRY(begin_filling(place.folder));
   auto journal = TRY(kv::open_rocksdb(place.folder));
   TRY(kv::rebuild_tikv_journal(cluster_of(config.tikv), *journal, owner_of(place), options.tikv_prefix));
@@ -247,7 +247,7 @@ Result<BackedUpGroups> rebuild_journals(const NodeConfig& config, const RestoreO
   BackedUpGroups rebuilt;
   for (const GroupFolder& group : config.groups) {
     if (group.status == GroupStatus::removed || (!options.group.empty() && group.id != options.group)) continue;
-    const bool is_unused = group.status == GroupStatus::stopped && !path_exists(group.data_folder + ".initialised");
+    const bool is_unused = group.status == GroupStatus::stopped && !TRY(read_store_owner(group.data_folder));
     if ((is_unused && options.group.empty()) || !lacks_journal(group)) continue;
     auto one = rebuild_journal(config, group, options);
     if (!one) {
