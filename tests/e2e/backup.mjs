@@ -8,7 +8,7 @@
 //   --syscalls rename,unlink,mkdir
 import assert from 'node:assert/strict';
 import { execFileSync } from 'node:child_process';
-import { appendFileSync, cpSync, existsSync, readFileSync, readdirSync, renameSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
+import { appendFileSync, cpSync, existsSync, mkdirSync, readFileSync, readdirSync, renameSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { writePolicy } from './harness/access.mjs';
 import { accept, accounts, get, hanse, option, post, rpc, transfer, until } from './harness/chain.mjs';
@@ -53,12 +53,11 @@ async function schedule(chain) {
   await buildEncryptedNode(chain, node);
   const hash = await commit(chain, 0);
 
-  writeFileSync(directory, 'a file is in the way');
   appendFileSync(join(node, 'config.ini'), `\n[backup]\ndirectory = ${directory}\nevery = 1 day\nkeep = 2\n`);
   await until('the node reports the mistake', 60_000, async () => /"backup".*cannot run.*every = 1 day/s.test(await page(chain, 'problems')));
   chain.configure(0, 'backup', 'every', '1s');
-  await until('the node reports the failure', 60_000, async () => /"backup".*backup failed/s.test(await page(chain, 'problems')));
-  rmSync(directory);
+  await until('the node reports the failure', 60_000, async () => /"backup".*backup failed.*mount its volume/s.test(await page(chain, 'problems')));
+  mkdirSync(directory);
   await until('a backup is being written', 60_000, () => readdirSync(directory).some(name => name.endsWith('.partial')));
   await new Process(node).stop('SIGKILL');
   chain.start();

@@ -10,7 +10,7 @@
 //   --keep           keep the directory after a failure, with the whole transcript
 import assert from 'node:assert/strict';
 import { execFileSync } from 'node:child_process';
-import { appendFileSync, existsSync, readdirSync } from 'node:fs';
+import { appendFileSync, existsSync, mkdirSync, readdirSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { hanse, now, option, root } from './harness/chain.mjs';
 import { requireStrace } from './harness/interrupt.mjs';
@@ -72,6 +72,7 @@ async function injectFaults(network, signal) {
   await runRound(network, networkProcedures, () => !signal.aborted);
   const [measured] = network.nodes;
   const backups = network.newPath('backups');
+  mkdirSync(backups);
   appendFileSync(measured.configFile, `\n[backup]\ndirectory = ${backups}\nevery = 5m\nkeep = 2\n`);
   const deadline = now() + option('minutes', 60) * 60_000;
   const [samples] = await runTogether(sampling => sampleResources(measured, sampling), async sampling => {

@@ -8,6 +8,7 @@
 
 #include <condition_variable>
 #include <csignal>
+#include <filesystem>
 
 #include "base/text_encoding.hpp"
 #include "base/utc_time.hpp"
@@ -115,6 +116,11 @@ void BackupSchedule::publish() {
 
 Result<void> BackupSchedule::run_backup(const std::stop_token& stop) {
   const BackupSettings& settings = state_.settings;
+  const std::filesystem::path parent = std::filesystem::path(settings.directory).parent_path();
+  // Only the node's own directory cannot be on a volume that is not mounted.
+  if (std::error_code ignored; !std::filesystem::is_directory(settings.directory, ignored) &&
+                               !std::filesystem::equivalent(parent, folder_, ignored))
+    return fail(Code::not_found, "{} is not a directory; create it, or mount its volume", settings.directory);
   const MemoryFile errors;
   if (!errors.is_good()) return fail(Code::io, "out of memory or file descriptors");
   const ChildFile discarded{.path = "/dev/null", .flags = O_RDWR};

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
 // Procedures for backups, lost disks and encryption (docs/operate/run-a-node.md, docs/operate/encryption.md).
-import { readFileSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdirSync, readFileSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { assert, setKey } from '../harness/chain.mjs';
 import { checkNothingIsLost, checkProgress, checkRecovered, eventually } from './invariants.mjs';
@@ -57,6 +57,7 @@ export const storageProcedures = {
     targets: redundantStores,
     async run(network, { group, node }) {
       const directory = network.newPath('backups'), config = readFileSync(node.configFile, 'utf8');
+      mkdirSync(directory);
       writeFileSync(node.configFile, `${config}\n[backup]\ndirectory = ${directory}\nevery = 24h\nkeep = 1\n`);
       await eventually(`${node.dir} starts no backup`, () => assert(readdirSync(directory).length > 0, 'the directory is empty'));
       await network.crash(node);
