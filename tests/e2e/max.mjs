@@ -210,7 +210,8 @@ async function mistakes(chain) {
   await stop();
 
   wipe(node);   // its own backup is older than the standby
-  chain.run('restore', aside('backup'), node.folder);
+  assert(/standby0.* is newer than the backup/.test(said('restore', aside('backup'), node.folder)), 'restore overlooked the standby');
+  chain.run('restore', aside('backup'), node.folder, '--accept=data-loss');
   for (const one of [node, standby0]) spawn(hanse, ['node', 'run', '--dir', one.folder], { stdio: 'ignore' });
   for (const one of [node, standby0]) await says(one, /not the primary/);
   await stop();

@@ -6,6 +6,7 @@
 
 #include <filesystem>
 #include <future>
+#include <set>
 
 #include "access/sdk/rejection.hpp"
 #include "admin/doctor/doctor_audit.hpp"
@@ -46,6 +47,14 @@ void compare_genesis(const std::vector<node::NodeConfig>& nodes, std::vector<Exa
              "copy the genesis file from the other members; if this node has already run with a different genesis, "
              "follow the runbook first"});
     }
+}
+
+void compare_histories(const std::vector<Patient>& patients, std::vector<Examined>& out) {
+  std::set<std::string> compared;
+  for (std::size_t i = 0; i < patients.size(); ++i)
+    for (const node::GroupFolder& group : patients[i].config.groups)
+      if (group.status != node::GroupStatus::removed && compared.insert(group.id).second)
+        look_at_history(patients[i], group, out[i].findings);
 }
 
 // Sealers may have made a committee after the genesis, which only a running node can tell. Returns nothing if the node
@@ -172,6 +181,7 @@ Result<std::vector<Examined>> examine_folder(const std::string& folder) {
   }
   for (auto& one : examinations) one.get();
   compare_genesis(configs, out);
+  compare_histories(patients, out);
   look_at_sites(*folders, out);
   for (std::size_t i = 0; i < out.size(); ++i) look_at_clients((*folders)[i], wall_clock_ms(), out[i].findings);
   for (std::size_t i = 0; i < out.size(); ++i) look_at_settings((*folders)[i], out[i]);

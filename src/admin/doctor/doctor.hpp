@@ -51,6 +51,8 @@ void look_at_mode(const std::string& path, Findings& out);
 void look_at_channels(const Patient& node, Findings& out);
 void look_at_data(const Patient& node, Findings& out);
 void look_at_tikv(const Patient& node, Findings& out);
+// doctor_history.cpp: covers all nodes of the group in the same parent directory.
+void look_at_history(const Patient& node, const node::GroupFolder& group, Findings& out);
 // doctor_machine.cpp
 void look_at_clock(const Patient& node, std::chrono::system_clock::time_point now, Findings& out);
 void look_at_disk(const Patient& node, Findings& out);

@@ -7,6 +7,8 @@
 #include "admin/process/node_problems.hpp"
 #include "admin/process/pair_checks.hpp"
 #include "admin/process/site_journal.hpp"
+#include "node/folder/closed_group.hpp"
+#include "node/folder/open_store.hpp"
 
 namespace hanse::admin {
 namespace {
@@ -155,6 +157,23 @@ Result<GroupChange> change_group_status(const GroupTarget& target, GroupVerb ver
                      verb == GroupVerb::leave ? steps_after_departure(target, nodes) : ""};
 }
 
+namespace {
+
+// A group that is set to run but cannot open its database would keep the whole node from starting.
+Result<void> check_has_ledger_to_start(const LocalNode& node, const GroupFolder& group) {
+  const node::StoreState state = node::store_state(group.data_folder);
+  if (state != node::StoreState::missing && state != node::StoreState::lost) return {};
+  const auto own = TRY(node::identity_of(group, group.genesis_file));
+  if (state == node::StoreState::lost && node::can_fetch_again({group.data_folder, own.genesis, own.key.public_key}))
+    return {};
+  return fail(Code::refused,
+              "{} cannot start group {}, because its ledger is lost or was pruned. Move {} aside if it exists, and run "
+              "`hanse restore BACKUP {} --group {}`; see docs/operate/runbooks/recovery.md#lost-disk",
+              node.name, group.id, group.data_folder, node.folder, group.id);
+}
+
+}  // namespace
+
 Result<GroupStatus> next_group_status(GroupVerb verb, const LocalNode& node, const GroupFolder& group) {
   const bool is_removed = group.status == GroupStatus::removed;
   if (verb == GroupVerb::recover && is_removed && node.config.storage == node::StorageEngine::memory)
@@ -168,6 +187,7 @@ Result<GroupStatus> next_group_status(GroupVerb verb, const LocalNode& node, con
         group.id, node.name);
   if (verb == GroupVerb::start) {
     TRY(check_pair_may_start_group(node, group));
+    if (group.status == GroupStatus::stopped && !node.config.failover.port) TRY(check_has_ledger_to_start(node, group));
     return GroupStatus::running;
   }
   if (runs_group(node.config, group.id) &&

@@ -8,6 +8,7 @@
 #include "admin/layout/local_node.hpp"
 #include "admin/storage/backup_drill.hpp"
 #include "admin/storage/backup_files.hpp"
+#include "admin/storage/ledger_copies.hpp"
 #include "base/utc_time.hpp"
 #include "node/folder/paths.hpp"
 #include "node/folder/recovery/backup_series.hpp"
@@ -55,41 +56,53 @@ Result<void> drill_new_backup(const std::string& node_folder, const std::string&
   return fail(Code::corrupt, "{}: {}", failed->subject, failed->detail);
 }
 
-// A node that has lost a database may have fetched only some of its blocks again. Returns that ledger's name.
-std::string find_longer_ledger(const std::string& older, const std::string& newest) {
-  auto before = ConfigFile::load(older + "/backup.ini"), now = ConfigFile::load(newest + "/backup.ini");
-  if (!before || !now) return "";
-  for (const std::string& section : before->sections()) {
-    const auto then = number_in(before->text_or(section, "block_number", ""), 0, UINT64_MAX);
-    const auto latest = number_in(now->text_or(section, "block_number", ""), 0, UINT64_MAX);
-    if (then && latest && *then > *latest) return section;
+// Deletes the `surplus` backups, newest first in the list, except those with blocks that no remaining backup has. A
+// node may have lost a ledger, have fetched only a part of it again, or have continued from an older backup.
+Result<void> delete_surplus(const node::NodeConfig& config, const node::BackupSeries& surplus,
+                            const std::string& newest, std::vector<std::string>& deleted, const Notify& notify) {
+  if (surplus.empty()) return {};
+  const std::string database = config.groups.empty() ? config.folder + "/data" : config.groups.front().data_folder;
+  std::map<std::string, LedgerCopies> ledgers;
+  for (auto& [name, copy] : TRY(read_backup_copies(newest, database))) ledgers[name].push_back(std::move(copy));
+  std::map<std::string, std::string> reasons;  // By the path of a backup that must be kept.
+  for (const node::SeriesEntry& entry : surplus) {
+    auto copies = read_backup_copies(entry.path, database);
+    if (!copies && entry.state == EntryState::verified) reasons[entry.path] = copies.error().text;
+    if (!copies) continue;
+    for (auto& [name, copy] : *copies) ledgers[name].push_back(std::move(copy));
   }
-  return "";
-}
-
-// `earlier` does not include the newest backup.
-Result<void> delete_oldest(const node::BackupSeries& earlier, std::uint32_t keep, RotatedBackup& newest,
-                           const Notify& notify) {
-  std::uint32_t kept = 1;
-  bool has_longer = false;
-  for (const node::SeriesEntry& entry : earlier | std::views::reverse) {
-    if (entry.state != EntryState::verified || ++kept <= keep) continue;
-    if (const std::string name = find_longer_ledger(entry.path, newest.path); !name.empty()) {
-      if (!std::exchange(has_longer, true))
-        notify(fmt::format("warning: {} is kept, because it has blocks of {} that the node lacks", entry.path, name));
+  for (const auto& [name, copies] : ledgers) {
+    const NewestHistory history = find_newest_history(copies);
+    for (const node::SeriesEntry& entry : surplus)
+      if (history.needs(path_of_copy(entry.path)))
+        reasons[entry.path] = fmt::format("it has blocks of {} that the node lacks", name);
+  }
+  for (const node::SeriesEntry& entry : surplus) {
+    if (reasons.contains(entry.path)) {
+      notify(fmt::format("warning: {} is kept, because {}; to end this warning, rename or delete it", entry.path,
+                         reasons.at(entry.path)));
       continue;
     }
     TRY(delete_series_entry(entry));
-    newest.deleted.push_back(entry.path);
+    if (entry.state == EntryState::verified) deleted.push_back(entry.path);
   }
   return {};
+}
+
+// Returns the backups in this state, newest first, without the first `skipped` of them.
+node::BackupSeries select_backups(const node::BackupSeries& series, EntryState state, std::uint32_t skipped) {
+  node::BackupSeries selected;
+  std::uint32_t count = 0;
+  for (const node::SeriesEntry& entry : series | std::views::reverse)
+    if (entry.state == state && count++ >= skipped) selected.push_back(entry);
+  return selected;
 }
 
 }  // namespace
 
 Result<RotatedBackup> rotate_backups(const std::string& node_folder, const std::string& directory, std::uint32_t keep,
                                      const BackupOptions& options, const Notify& notify) {
-  TRY(load_single_node(node_folder));
+  const auto config = TRY(load_single_node(node_folder)).config;
   const auto lock = TRY(lock_series(node_folder));
   node::BackupSeries series = TRY(node::list_backup_series(node_folder, directory));
   for (const node::SeriesEntry& entry : series)
@@ -101,12 +114,11 @@ Result<RotatedBackup> rotate_backups(const std::string& node_folder, const std::
   const node::BackupSeries with_newest = TRY(node::list_backup_series(node_folder, directory));
   const std::string scratch = TRY(node::next_backup_path(node_folder, directory, with_newest, wall_clock_ms()));
   const auto verified = drill_new_backup(node_folder, partial, scratch + node::kPartialBackup, options.on_progress);
-  TRY(publish_path(partial, verified ? path : path + node::kUnverifiedBackup));
-  for (const node::SeriesEntry& entry : series)
-    if (entry.state == EntryState::unverified) TRY(delete_series_entry(entry));
-  if (!verified)
-    return fail(verified.error(), "{}{} failed its drill: {}", path, node::kUnverifiedBackup, verified.error().text);
-  TRY(delete_oldest(series, keep, newest, notify));
+  const std::string published = verified ? path : path + node::kUnverifiedBackup;
+  TRY(publish_path(partial, published));
+  TRY(delete_surplus(config, select_backups(series, EntryState::unverified, 0), published, newest.deleted, notify));
+  if (!verified) return fail(verified.error(), "{} failed its drill: {}", published, verified.error().text);
+  TRY(delete_surplus(config, select_backups(series, EntryState::verified, keep - 1), path, newest.deleted, notify));
   return newest;
 }
 

@@ -14,6 +14,7 @@ struct RotatedBackup {
   std::vector<std::string> deleted = {};
 };
 
+// Never deletes the last backup that has certain blocks of a group or channel, and warns of each such backup.
 // Deletes verified backups only after the new one has passed its drill. If it fails the drill, it is kept with the
 // extension .unverified until the next attempt has a result. Safe to repeat after an interruption.
 // Errors: in_use, corrupt (the drill failed), and those of back_up().

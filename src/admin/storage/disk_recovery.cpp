@@ -10,6 +10,8 @@
 
 #include "admin/layout/chain_files.hpp"
 #include "admin/process/node_pair.hpp"
+#include "admin/storage/history_checks.hpp"
+#include "admin/storage/ledger_copies.hpp"
 #include "codec/tars.hpp"
 #include "node/folder/group_status.hpp"
 #include "node/folder/open_store.hpp"
@@ -123,6 +125,9 @@ Result<node::GroupRecovery> recover_local_group(const std::vector<StoppedNode>& 
     TRY(check_speaks_for_pair(stopped, *group));
     members.push_back(&stopped.config);
   }
+  if (!members.empty())
+    TRY(check_databases_are_newest(find_ledger_copies(*members.front(), *node::find_group(*members.front(), id)),
+                                   loses_blocks));
   return node::recover_group(members, id, loses_blocks);
 }
 
@@ -155,6 +160,10 @@ Result<node::SignedStatement> collect_statement(const RecoveryRequest& options, 
   const auto group = TRY(group_of(node, options.group));
   if (!may_write_statement(options.to, node.config, group))
     return fail(Code::bad_config, "{} already exists; choose another file", options.to);
+  // The members on other machines may have anything that this node lacks, so only its own copies count.
+  LedgerCopies copies = find_ledger_copies(node.config, group);
+  std::erase_if(copies, [](const LedgerCopy& copy) { return !copy.is_own && copy.kind != LedgerCopy::Kind::database; });
+  TRY(check_databases_are_newest(copies, options.request.loses_blocks));
   auto made = TRY(node::make_statement(node.config, group, options.request));
   TRY(write_small_file(options.to, as_text(tars::encode(made)), kPublicMode));
   return made;

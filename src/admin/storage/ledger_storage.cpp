@@ -5,6 +5,8 @@
 #include <filesystem>
 
 #include "admin/process/node_pair.hpp"
+#include "admin/storage/history_checks.hpp"
+#include "admin/storage/ledger_copies.hpp"
 #include "base/parse_int.hpp"
 #include "base/text_encoding.hpp"
 #include "node/folder/closed_group.hpp"
@@ -13,7 +15,6 @@
 #include "node/folder/paths.hpp"
 #include "node/folder/pending_operation.hpp"
 #include "node/folder/store_directory.hpp"
-#include "node/folder/store_identity.hpp"
 #include "os/files.hpp"
 #include "server/lock/new_files_owner.hpp"
 #include "storage/kv/tikv/open_tikv.hpp"
@@ -85,13 +86,6 @@ Result<void> record_former_positions(const node::NodeConfig& config) {
   return {};
 }
 
-auto fail_in_use(const node::GroupFolder& group, const std::string& prefix, std::string_view reason) {
-  return fail(Code::refused,
-              "cannot prune: the ledger of group {} under {} may be in use, because {}; check that you specified the "
-              "node's current directory and not a copy",
-              group.id, prefix, reason);
-}
-
 // A copy of a node's directory has the same keys, so the cluster's current database may belong to the original. It
 // may be deleted only if it has nothing that this directory did not write.
 Result<void> check_has_all_writes(const node::NodeConfig& config, const node::GroupFolder& group,
@@ -109,45 +103,123 @@ Result<void> check_has_all_writes(const node::NodeConfig& config, const node::Gr
   const auto batch =
       position.starts_with(prefix + " ") ? parse_int<std::uint64_t>(position.substr(prefix.size() + 1)) : std::nullopt;
   if (batch && *batch >= announced) return {};
-  return fail_in_use(group, prefix, "it has writes that did not come from this directory");
+  return fail(Code::refused,
+              "cannot prune: the ledger of group {} under {} may be in use, because it has writes that did not come "
+              "from this directory; check that you specified the node's current directory and not a copy",
+              group.id, prefix);
 }
 
-// Which database is current depends on which directory of the node opened one last, so the others need this check too.
-Result<void> check_is_sole_writer(const node::GroupFolder& group, const kv::TikvCluster& cluster,
-                                  const kv::TikvDatabase& database) {
-  const std::string writer = TRY(kv::tikv_sole_writer(cluster, database.prefix));
-  if (!writer.empty() && writer == node::tikv_writer_id(group.data_folder)) return {};
-  // An interrupted deletion has already removed the announcements, and with them the writer's name.
-  if (database.is_partial && TRY(kv::tikv_announced_batch(cluster, database.prefix)) == 0) return {};
-  return fail(
-      Code::refused,
-      "cannot prune: the data of group {} under {} may belong to another directory of this node. It is older "
-      "than this machine's last boot, or another directory, an earlier version or a rebuilt journal has used "
-      "it. If no other directory of this node, apart from its standby, will ever need it, add --accept data-loss",
-      group.id, database.prefix);
+// A copy of a node's directory, or a backup restored elsewhere, finds the original's databases in the cluster.
+Result<void> check_are_closed(const kv::TikvCluster& cluster, const std::vector<kv::TikvDatabase>& databases) {
+  const auto open = TRY(kv::find_open_tikv_database(cluster, databases));
+  if (!open) return {};
+  return fail(Code::refused,
+              "nothing was changed: the ledger under {} is in use, because a running node has it open; check that you "
+              "specified the node's current directory and not a copy",
+              *open);
 }
 
-// Deletes the group's databases in TiKV. The current one is kept while the group still needs it.
-Result<std::vector<std::string>> prune_group(const node::NodeConfig& config, const node::GroupFolder& group,
-                                             const kv::TikvCluster& cluster, bool is_only_copy) {
+Result<std::vector<kv::TikvDatabase>> finished_databases(const kv::TikvCluster& cluster,
+                                                         const node::GroupFolder& group) {
+  auto databases = TRY(kv::tikv_databases(cluster, TRY(tikv_owner_of(group))));
+  std::erase_if(databases, [](const kv::TikvDatabase& one) { return one.is_partial; });
+  return databases;
+}
+
+// Returns the newest history if these databases in TiKV are added to the other copies that a node can continue from.
+NewestHistory history_with(LedgerCopies copies, const kv::TikvCluster& cluster,
+                           const std::vector<kv::TikvDatabase>& databases) {
+  std::erase_if(copies, [&](const LedgerCopy& copy) {
+    const bool can_continue = copy.kind == LedgerCopy::Kind::database || copy.kind == LedgerCopy::Kind::backup;
+    return !can_continue || std::ranges::count(databases, copy.path, &kv::TikvDatabase::prefix) != 0;
+  });
+  for (const kv::TikvDatabase& database : databases)
+    if (!database.is_partial) copies.push_back(read_tikv_copy(cluster, database.prefix));
+  return find_newest_history(std::move(copies));
+}
+
+// A move to TiKV replaces the node's current database there, and a move from TiKV flushes to it.
+Result<void> check_may_take_over(const node::NodeConfig& config, const kv::TikvCluster& cluster) {
+  std::vector<kv::TikvDatabase> watched;
+  for (const node::GroupFolder& group : config.groups) {
+    if (node::is_given_up(group.data_folder)) continue;
+    for (const kv::TikvDatabase& database : TRY(finished_databases(cluster, group))) {
+      watched.push_back(database);
+      if (config.storage == node::StorageEngine::tikv || !database.is_current) continue;
+      LedgerCopies own = find_ledger_copies(config, group);
+      std::erase_if(own, [&](const LedgerCopy& copy) { return copy.path != path_of_copy(group.data_folder); });
+      if (history_with(std::move(own), cluster, {database}).needs(database.prefix))
+        return fail(Code::refused,
+                    "nothing was moved: {} has blocks of group {} that this directory lacks; check that you specified "
+                    "the node's current directory, or delete that data with `hanse storage prune`",
+                    describe(read_tikv_copy(cluster, database.prefix)), group.id);
+    }
+  }
+  return check_are_closed(cluster, watched);
+}
+
+// What `hanse storage prune` would delete.
+struct PrunePlan {
+  std::vector<kv::TikvDatabase> databases;
+  std::map<std::string, std::string> owners;  // By prefix.
+  std::string listing;                        // A line for each database.
+  bool loses_blocks = false;
+};
+
+// Adds the group's databases in TiKV. The current one is kept while the group still needs it.
+Result<void> plan_pruning(const node::NodeConfig& config, const node::GroupFolder& group,
+                          const kv::TikvCluster& cluster, PrunePlan& plan) {
   const auto owner = TRY(tikv_owner_of(group));
   auto databases = TRY(kv::tikv_databases(cluster, owner));
   if (databases.empty()) return {};
   const std::string in_use = TRY(prefix_in_use(config, group));
   if (config.storage == node::StorageEngine::tikv && group.status != node::GroupStatus::removed)
     std::erase_if(databases, [&](const kv::TikvDatabase& one) { return one.is_current || one.prefix == in_use; });
+  const NewestHistory history = history_with(find_ledger_copies(config, group), cluster, databases);
   for (const kv::TikvDatabase& database : databases) {
     if (database.is_current) TRY(check_has_all_writes(config, group, cluster, database.prefix));
-    if (!is_only_copy) TRY(check_is_sole_writer(group, cluster, database));
+    const bool is_last_copy = history.needs(database.prefix);
+    plan.databases.push_back(database);
+    plan.owners[database.prefix] = owner;
+    plan.loses_blocks |= is_last_copy;
+    plan.listing +=
+        fmt::format("  {}: {}{}\n", group.id,
+                    database.is_partial ? "unfinished data under " + database.prefix
+                                        : describe(read_tikv_copy(cluster, database.prefix)),
+                    is_last_copy ? ", which has blocks that no other database or backup within reach has" : "");
   }
-  if (const auto open = TRY(kv::find_open_tikv_database(cluster, databases)))
-    return fail_in_use(group, *open, "a running node has it open");
+  return {};
+}
+
+Result<std::vector<std::string>> run_pruning(const kv::TikvCluster& cluster, const PrunePlan& plan,
+                                             const PruneOptions& options) {
+  std::string advice;
+  if (!plan.databases.empty() && !options.is_only_copy)
+    advice +=
+        "A stopped copy or clone of this node's directory cannot be detected. If none will ever need this data, add "
+        "--accept unseen-copy. ";
+  if (plan.loses_blocks && !options.loses_blocks)
+    advice += "To give up the blocks that exist only here, add --accept data-loss.";
+  if (!advice.empty())
+    return fail(Code::refused, "pruning would permanently delete:\n{}{}", plan.listing, trimmed(advice));
+  TRY(check_are_closed(cluster, plan.databases));
   std::vector<std::string> deleted;
-  for (const kv::TikvDatabase& database : databases) {
-    TRY(kv::delete_tikv_database(cluster, owner, database.prefix));
+  for (const kv::TikvDatabase& database : plan.databases) {
+    TRY(kv::delete_tikv_database(cluster, plan.owners.at(database.prefix), database.prefix));
     deleted.push_back(database.prefix);
   }
   return deleted;
+}
+
+// The journals of a pruned group refer to nothing. If the group is recovered, it must fetch or restore its ledger.
+Result<void> give_up_pruned_journals(const std::string& node_folder, const std::string& id) {
+  for (const LocalProcess& member : pair_members(node_folder)) {
+    const auto config = TRY(node::load_node_config(member.folder));
+    const node::GroupFolder* group = node::find_group(config, id);
+    if (config.storage == node::StorageEngine::tikv && group != nullptr && !node::is_given_up(group->data_folder))
+      TRY(node::give_up_tikv_data(group->data_folder, "its ledger was deleted by `hanse storage prune`"));
+  }
+  return {};
 }
 
 // A rebuild makes the other member's journal unusable.
@@ -219,12 +291,15 @@ Result<node::MoveReport> move_storage(const std::string& node_folder, std::optio
   if (to)
     for (std::string* file : {&to->ca_file, &to->cert_file, &to->key_file})
       if (std::error_code ignored; !file->empty()) *file = std::filesystem::absolute(*file, ignored).lexically_normal();
-  if (!to && config.storage == node::StorageEngine::tikv) TRY(record_former_positions(config));
+  const bool is_on_tikv = config.storage == node::StorageEngine::tikv;
+  if (is_on_tikv != to.has_value() && !config.failover.port)
+    TRY(check_may_take_over(config, node::cluster_of(to.value_or(config.tikv))));
+  if (!to && is_on_tikv) TRY(record_former_positions(config));
   return node::move_ledgers(config, to, on_progress);
 }
 
 Result<node::BackedUpGroups> rebuild_journals(const std::string& node_folder, const node::RestoreOptions& options,
-                                              bool is_other_stopped) {
+                                              bool is_other_stopped, const Notify& notify) {
   const auto config = TRY(load_stored_node(node_folder));
   if (config.storage != node::StorageEngine::tikv)
     return fail(Code::not_supported, "{} does not use TiKV, so it has no journal; see `hanse restore`", node_folder);
@@ -234,7 +309,27 @@ Result<node::BackedUpGroups> rebuild_journals(const std::string& node_folder, co
                 "Otherwise stop it, and add --accept two-primaries");
   const auto locks = TRY(lock_pair(node_folder));
   TRY(check_other_member_has_no_journal(config));
-  return node::rebuild_journals(config, options);
+  node::RestoreOptions checked = options;
+  checked.check_history = [&](const node::GroupFolder& group, const GroupConfig& known,
+                              bool is_silent) -> Result<BlockNumber> {
+    const auto databases = TRY(finished_databases(node::cluster_of(config.tikv), group));
+    const std::string prefix =
+        databases.size() == 1 && options.tikv_prefix.empty() ? databases.front().prefix : options.tikv_prefix;
+    if (std::ranges::count(databases, prefix, &kv::TikvDatabase::prefix) == 0) return 0;  // The rebuild then fails.
+    return check_resumed_copy(find_ledger_copies(config, group), prefix, known, is_silent, options, notify);
+  };
+  return node::rebuild_journals(config, checked);
+}
+
+Result<void> check_no_node_uses_lost_ledgers(const node::NodeConfig& config, const std::string& group) {
+  if (config.storage != node::StorageEngine::tikv) return {};
+  const kv::TikvCluster cluster = node::cluster_of(config.tikv);
+  std::vector<kv::TikvDatabase> watched;
+  for (const node::GroupFolder& one : config.groups)
+    if (one.status != node::GroupStatus::removed && (group.empty() || one.id == group) &&
+        node::can_fill(one.data_folder))
+      std::ranges::copy(TRY(finished_databases(cluster, one)), std::back_inserter(watched));
+  return check_are_closed(cluster, watched);
 }
 
 Result<std::vector<std::string>> prune_storage(const std::string& node_folder,
@@ -250,19 +345,16 @@ Result<std::vector<std::string>> prune_storage(const std::string& node_folder,
                 is_on_tikv ? "this node's cluster is set in config.ini; remove the --tikv options"
                            : "this node does not use TiKV; name its former cluster with --tikv");
   const kv::TikvCluster target = node::cluster_of(cluster.value_or(config.tikv));
-  const auto& [removed_group, is_only_copy] = options;
-  if (!removed_group.empty()) {
-    const node::GroupFolder* group = node::find_group(config, removed_group);
-    if (group != nullptr && group->status == node::GroupStatus::removed)
-      return prune_group(config, *group, target, is_only_copy);
-    return fail(Code::refused, "{} has no removed group {}; see `hanse group list`", node_folder, removed_group);
-  }
-  std::vector<std::string> deleted;
-  for (const node::GroupFolder& group : config.groups) {
-    if (group.status == node::GroupStatus::removed) continue;
-    const auto prefixes = TRY(prune_group(config, group, target, is_only_copy));
-    deleted.insert(deleted.end(), prefixes.begin(), prefixes.end());
-  }
+  const std::string& removed = options.removed_group;
+  const node::GroupFolder* named = node::find_group(config, removed);
+  if (!removed.empty() && (named == nullptr || named->status != node::GroupStatus::removed))
+    return fail(Code::refused, "{} has no removed group {}; see `hanse group list`", node_folder, removed);
+  PrunePlan plan;
+  for (const node::GroupFolder& group : config.groups)
+    if (removed.empty() ? group.status != node::GroupStatus::removed : &group == named)
+      TRY(plan_pruning(config, group, target, plan));
+  auto deleted = TRY(run_pruning(target, plan, options));
+  if (!removed.empty()) TRY(give_up_pruned_journals(node_folder, removed));
   return deleted;
 }
 

@@ -33,23 +33,30 @@ Result<StorageStatus> storage_status(const std::string& node_folder);
 Result<std::vector<VerifiedGroup>> verify_storage(const std::string& node_folder, const std::string& group,
                                                   const Notify& notify, const OnProgress& on_progress);
 
-// Moves a stopped node to the cluster `to`, or without it to RocksDB.
+// Moves a stopped node to the cluster `to`, or without it to RocksDB. Fails with refused if another directory of the
+// node uses the cluster, or has left blocks there that this one lacks.
 Result<node::MoveReport> move_storage(const std::string& node_folder, std::optional<node::TikvSettings> to,
                                       const OnProgress& on_progress);
 
 // Rebuilds the missing journals of a stopped node. If the other member of its pair is on another machine, this
 // requires `is_other_stopped`, because a running primary would lose its unflushed writes.
 Result<node::BackedUpGroups> rebuild_journals(const std::string& node_folder, const node::RestoreOptions& options,
-                                              bool is_other_stopped);
+                                              bool is_other_stopped, const Notify& notify);
+
+// Fails with refused if a running node has the ledger in TiKV open that a restore of `group`, or of all groups, would
+// replace. That takes up to 20 s to find out.
+Result<void> check_no_node_uses_lost_ledgers(const node::NodeConfig& config, const std::string& group);
 
 struct PruneOptions {
   std::string removed_group = {};  // If set, all databases of this group are deleted, and no others.
   bool is_only_copy = false;       // The operator confirms that no other directory of this node needs the data.
+  bool loses_blocks = false;       // The operator gives up blocks that are in no other database or backup.
 };
 
 // Deletes the stopped node's databases in TiKV that it no longer uses, and returns their prefixes. A node that has
-// moved to RocksDB needs `cluster`, and all its databases there are deleted. Fails with refused if one of them
-// may belong to another directory, or if a node has it open, which takes 20 s to find out.
+// moved to RocksDB needs `cluster`, and all its databases there are deleted. Fails with refused, and lists them,
+// unless `options` confirms the deletion. It also fails if one has another directory's writes, or if a node has it
+// open.
 Result<std::vector<std::string>> prune_storage(const std::string& node_folder,
                                                const std::optional<node::TikvSettings>& cluster,
                                                const PruneOptions& options = {});

@@ -7,6 +7,9 @@
 #include "admin/process/node_pair.hpp"
 #include "admin/storage/audit_backup.hpp"
 #include "admin/storage/config_backup.hpp"
+#include "admin/storage/history_checks.hpp"
+#include "admin/storage/ledger_copies.hpp"
+#include "admin/storage/ledger_storage.hpp"
 #include "admin/storage/policy_backup.hpp"
 #include "admin/storage/sqlite_backup.hpp"
 #include "node/folder/closed_group.hpp"
@@ -54,10 +57,17 @@ Result<node::BackedUp> back_up_process(const std::string& node_folder, const std
   auto ledgers = TRY(node::back_up_node(config, to, is_running, copy_rest, options.on_progress));
   written.groups = std::move(ledgers.groups);
   written.channels = std::move(ledgers.channels);
-  for (const node::GroupFolder& group : config.groups)
-    if (group.status == node::GroupStatus::running &&
-        std::ranges::count(written.groups, group.id, &node::BackedUpGroup::id) == 0)
+  for (const node::GroupFolder& group : config.groups) {
+    if (group.status == node::GroupStatus::removed ||
+        std::ranges::count(written.groups, group.id, &node::BackedUpGroup::id) != 0)
+      continue;
+    if (node::store_state(group.data_folder) != node::StoreState::unused)
+      notify(fmt::format(
+          "warning: group {} was not backed up, because {} is missing or being replaced; see `hanse doctor`", group.id,
+          group.data_folder));
+    else if (group.status == node::GroupStatus::running)
       notify(fmt::format("warning: group {} has no database yet and was not backed up", group.id));
+  }
   return written;
 }
 
@@ -194,7 +204,8 @@ Result<node::BackedUp> back_up(const std::string& node_folder, const std::string
                                const BackupOptions& options) {
   const auto current = TRY(current_member(node_folder));
   if (!current.warning.empty()) notify(fmt::format("warning: {}", current.warning));
-  return back_up_process(current.node.folder, to, notify, options);
+  auto written = TRY(back_up_process(current.node.folder, to, notify, options));
+  return written;
 }
 
 Result<RestoreReport> restore_backup(const std::string& from, const std::string& node_folder,
@@ -218,7 +229,13 @@ Result<RestoreReport> restore_backup(const std::string& from, const std::string&
                 node_folder);
   const auto locks = TRY(lock_pair(node_folder));
   if (options.group.empty()) TRY(protect_other_members_channels(from, config, notify));
-  auto restored = TRY(restore_contents(from, node_folder, config, options, lacks_configuration, notify));
+  if (options.loses_blocks) TRY(check_no_node_uses_lost_ledgers(config, options.group));
+  const std::filesystem::path backup = path_of_copy(from);
+  node::RestoreOptions checked = options;
+  checked.check_history = [&](const node::GroupFolder& group, const GroupConfig& known, bool is_silent) {
+    return check_resumed_copy(find_ledger_copies(config, group, backup), backup, known, is_silent, options, notify);
+  };
+  auto restored = TRY(restore_contents(from, node_folder, config, checked, lacks_configuration, notify));
   if (options.group.empty() && node::path_exists(from + "/files"))
     (lacks_configuration ? restored.parts : restored.kept_parts).emplace_back("configuration");
   for (const std::string& id : restored.missing)

@@ -12,6 +12,7 @@
 #include "admin/storage/backup_rotation.hpp"
 #include "admin/storage/node_encryption.hpp"
 #include "node/folder/recovery/backup_series.hpp"
+#include "protocol/genesis.hpp"
 #include "server/console/database.hpp"
 #include "sqlite/statements.hpp"
 #include "storage/kv/kv_store.hpp"
@@ -210,6 +211,32 @@ TEST_F(WholeBackup, ABackupWithMoreBlocksThanTheNodeIsKept) {
   write_small_file(longer + "/backup.ini", "[group0]\nblock_number = 9\n", kPublicMode).value();
   EXPECT_TRUE(rotate(1).value().deleted.empty());
   EXPECT_PRED_FORMAT2(IsSubstring, "that the node lacks", warnings_);
+}
+
+TEST_F(WholeBackup, ABackupOfAnotherHistoryIsKept) {
+  const std::string forked = rotate(1).value().path;
+  write_small_file(forked + "/backup.ini", "[group0]\nblock_number = 0\nblock_hash = " + to_hex(Hash()) + "\n",
+                   kPublicMode)
+      .value();
+  EXPECT_TRUE(rotate(1).value().deleted.empty());
+}
+
+TEST_F(WholeBackup, ALostGroupKeepsItsLastBackupWhileTheOthersAreBackedUp) {
+  const std::string group = at("node0/groups/trade");
+  fs::copy(at("node0/groups/group0"), group);
+  auto genesis = Genesis::load(group + "/genesis").value();
+  genesis.config.group_id = "trade";
+  chain_.write("node0/groups/trade/genesis", genesis.to_text());
+  chain_.edit("node0/config.ini", {{"groups", "trade", "groups/trade"}});
+  chain_.write("node0/groups/trade/data.initialised", "");
+  kv::open_rocksdb(group + "/data").value();
+  const std::string first = rotate(2).value().path, last = rotate(2).value().path;
+  fs::remove_all(group + "/data");
+  for (int round = 0; round < 3; ++round) ASSERT_EQ(rotate(2).value().contents.groups.size(), 1U);
+  EXPECT_FALSE(fs::exists(first));
+  EXPECT_TRUE(fs::exists(last));
+  EXPECT_PRED_FORMAT2(IsSubstring, "group trade was not backed up", warnings_);
+  EXPECT_PRED_FORMAT2(IsSubstring, "blocks of trade that the node lacks", warnings_);
 }
 
 class WholeSiteBackup : public WholeBackup {

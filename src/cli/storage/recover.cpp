@@ -69,7 +69,7 @@ void add_recover(Commands& commands) {
   const auto may_lose_blocks = [&](Command* app) {
     add_risks(*app,
               {{"data-loss", options->request.loses_blocks,
-                "a quorum of sealers have lost their disks, so confirmed transactions may be lost", "--lose-blocks"}});
+                "confirmed transactions are lost if only lost disks, backups or archives have them", "--lose-blocks"}});
   };
   const char* const of_node = "node directory";
   Command* chain = add("chain", "run all recovery steps; all nodes must be in one directory",

@@ -127,7 +127,8 @@ Result<Answer> run_storage_move(const StorageOptions& options, Format format) {
 Result<Answer> run_rebuild_journal(StorageOptions options, Format format) {
   ProgressBar bar(format);
   options.restore.on_progress = bar.on_progress();
-  const auto groups = TRY(admin::rebuild_journals(options.node, options.restore, options.is_other_stopped));
+  const auto groups =
+      TRY(admin::rebuild_journals(options.node, options.restore, options.is_other_stopped, bar.notify()));
   Answer answer;
   JsonWriter json;
   json.begin_object().key("groups").begin_array();
@@ -209,6 +210,7 @@ void add_storage(Commands& commands) {
               "voting resumes without an intact quorum; only if every member has lost its journal", "--votes"},
              {"absent-members", options->restore.skips_absent,
               "members that are offline are not waited for, and blocks that only they have are lost", "--skip-absent"},
+             {"data-loss", options->restore.loses_blocks, "newer blocks in a backup or archive are abandoned", ""},
              {"two-primaries", options->is_other_stopped, "the pair's process on the other machine may still run",
               "--other-is-stopped"}});
 
@@ -220,7 +222,9 @@ void add_storage(Commands& commands) {
   prune.add_option("DIR", options->node, "directory of a stopped node")->required();
   prune.add_option("--removed-group", options->prune.removed_group,
                    "instead, permanently delete the ledger of this group, after `hanse group remove`");
-  add_risks(prune, {{"data-loss", options->prune.is_only_copy, "another directory of this node may need the data",
+  add_risks(prune, {{"unseen-copy", options->prune.is_only_copy,
+                     "a stopped copy of this node's directory may need the data", "--only-copy"},
+                    {"data-loss", options->prune.loses_blocks, "no other database or backup has some of the blocks",
                      "--only-copy"}});
   add_cluster_options(prune, options->tikv);
 }

@@ -11,7 +11,6 @@
 #include "node/folder/encrypted_node.hpp"
 #include "node/folder/group_status.hpp"
 #include "node/folder/open_store.hpp"
-#include "node/folder/store_identity.hpp"
 #include "os/files.hpp"
 #include "storage/kv/access_check.hpp"
 #include "storage/kv/tikv/open_tikv.hpp"
@@ -66,8 +65,7 @@ Result<std::unique_ptr<ledger::Ledger>> open_group_ledger(const NodeConfig& conf
 Result<void> free_archived(const NodeConfig& config, const GroupFolder& group, BlockNumber first_whole) {
   if (config.storage != StorageEngine::tikv) return erase_archived(group.data_folder, first_whole);
   auto journal = TRY(kv::open_rocksdb(group.data_folder));
-  return kv::erase_tikv_ranges(cluster_of(config.tikv), std::move(journal), archived_ranges(first_whole),
-                               tikv_writer_id(group.data_folder));
+  return kv::erase_tikv_ranges(cluster_of(config.tikv), std::move(journal), archived_ranges(first_whole));
 }
 
 // Opens the ledger, calls `move`, and closes the database again.

@@ -4,7 +4,6 @@
 
 #include "node/folder/recovery/backup.hpp"
 #include "node/folder/store_directory.hpp"
-#include "node/folder/store_identity.hpp"
 #include "storage/kv/tikv/open_tikv.hpp"
 #include "storage/kv/tikv/tikv_admin.hpp"
 
@@ -35,7 +34,7 @@ Result<std::unique_ptr<kv::KvStore>> create_store(const StorePlace& place) {
   auto local = TRY(kv::open_rocksdb(place.folder));
   if (!place.tikv) return local;
   TRY(kv::begin_tikv_database(cluster_of(*place.tikv), *local, owner_of(place)));
-  return kv::open_tikv(cluster_of(*place.tikv), std::move(local), {.writer = tikv_writer_id(place.folder)});
+  return kv::open_tikv(cluster_of(*place.tikv), std::move(local));
 }
 
 }  // namespace

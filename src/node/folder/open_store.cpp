@@ -9,7 +9,6 @@
 #include "codec/tars.hpp"
 #include "node/folder/paths.hpp"
 #include "node/folder/store_directory.hpp"
-#include "node/folder/store_identity.hpp"
 #include "os/directories.hpp"
 #include "os/files.hpp"
 #include "scheduling/ordering/kinds.hpp"
@@ -62,9 +61,7 @@ Result<void> begin_again(const StorePlace& place) {
 
 // The journal has a quarter of the database's memory.
 kv::TikvOptions tikv_options(const StorePlace& place) {
-  return {.memory = {3 * place.memory.cache_bytes, 3 * place.memory.write_buffer_bytes},
-          .owner = owner_of(place),
-          .writer = tikv_writer_id(place.folder)};
+  return {.memory = {3 * place.memory.cache_bytes, 3 * place.memory.write_buffer_bytes}, .owner = owner_of(place)};
 }
 
 Result<void> replace_lost(const StorePlace& place, const Log& log) {

@@ -110,18 +110,6 @@ TEST(OpenStore, TellsACopyFromTheDatabaseThatRanLast) {
   EXPECT_TRUE(may_be_copy(node.data()));
 }
 
-TEST(OpenStore, TellsACopiedDirectoryFromARenamedOne) {
-  const TemporaryFolder root("directories");
-  const auto journal_in = [&](const char* name) { return (root.path() / name / "journal").string(); };
-  fs::create_directory(root.path() / "original");
-  const std::string original = tikv_writer_id(journal_in("original"));
-  fs::copy(root.path() / "original", root.path() / "copy");
-  fs::rename(root.path() / "original", root.path() / "renamed");
-  EXPECT_EQ(tikv_writer_id(journal_in("renamed")), original);
-  EXPECT_NE(tikv_writer_id(journal_in("copy")), original);
-  EXPECT_EQ(tikv_writer_id(journal_in("missing")), "");
-}
-
 TEST(OpenStore, ADamagedStoreIsSetAsideAndTheNodeKnowsThatItsVotesAreLost) {
   const Node node;
   node.vote();

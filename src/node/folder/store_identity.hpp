@@ -2,7 +2,6 @@
 // Copyright the Hanse authors
 // Tells an ordinary restart from a start on a database that may have been rolled back. A copy of a database has other
 // inodes or change times than the original, and a machine that was restored from a disk snapshot has booted since.
-// Also tells which databases in TiKV belong to a group's directory rather than to a copy of it.
 #pragma once
 
 #include <string>
@@ -19,9 +18,5 @@ bool may_be_copy(const std::string& folder);
 
 // Records the database's identity in a file next to `folder`. Errors: io.
 Result<void> remember_store(const std::string& folder);
-
-// Identifies the directory that contains `folder`, or returns "" if a fact is missing. The ID survives a rename, but
-// not a boot, so that a clone of the disk has another ID.
-std::string tikv_writer_id(const std::string& folder);
 
 }  // namespace hanse::node

@@ -121,7 +121,7 @@ export const storageProcedures = {
       await network.stop(node);
       await network.runWithKill('storage', 'move', node.dir, '--to', ...(toTikv ? ['tikv', ...cluster] : ['rocksdb']));
       // An earlier rollback may have replaced the node's directories with copies.
-      await network.runWithKill('storage', 'prune', node.dir, '--only-copy', ...(toTikv ? [] : cluster));
+      await network.runWithKill('storage', 'prune', node.dir, '--accept=unseen-copy,data-loss', ...(toTikv ? [] : cluster));
       await network.start(node);
     },
   },

@@ -1,14 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
 // The procedures of docs/operate/tikv.md and its runbooks: moves, backups, archives, lost journals and lost regions.
-import { execFile } from 'node:child_process';
-import { randomUUID } from 'node:crypto';
 import { cpSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { promisify } from 'node:util';
-import { accounts, assert, hanse, rpc, setKey, sleep, until } from '../harness/chain.mjs';
+import { accounts, assert, rpc, setKey, sleep, until } from '../harness/chain.mjs';
 import { attempt, said } from '../harness/commands.mjs';
-import { skip } from '../harness/runner.mjs';
 import { editFile } from '../harness/site/heavy.mjs';
 import { payer } from '../harness/site/max.mjs';
 import { clusterKey } from '../harness/site/tikv.mjs';
@@ -19,6 +15,7 @@ const expectOutput = (words, ...args) => {
   const output = said(...args);
   assert(words.test(output), `hanse ${args.slice(0, 2).join(' ')}: ${output}`);
 };
+const kPruneRisks = '--accept=unseen-copy,data-loss';
 const start = (chain, folder = chain.dir) => chain.jsonLater('chain', 'start', folder);
 const stop = (chain, folder = chain.dir) => chain.jsonLater('chain', 'stop', folder);
 const problemsOf = async (chain, i) => (await fetch(`${chain.console(i)}/problems`)).text();
@@ -52,10 +49,10 @@ export async function move(chain, cluster) {
   const laterCopy = join(chain.dir, '../later-copy');
   cpSync(folder, laterCopy, { recursive: true });
   await chain.jsonLater('storage', 'move', laterCopy, '--to', 'rocksdb');
-  expectOutput(/may belong to another directory/, 'storage', 'prune', laterCopy, ...clusterOptions(cluster));
+  expectOutput(/add --accept unseen-copy/, 'storage', 'prune', laterCopy, ...clusterOptions(cluster));
   await start(chain);
   await expectAnswers(url, top, answers);
-  expectOutput(/a running node has it open/, 'storage', 'prune', laterCopy, '--only-copy', ...clusterOptions(cluster));
+  expectOutput(/a running node has it open/, 'storage', 'prune', laterCopy, kPruneRisks, ...clusterOptions(cluster));
 
   await load(chain, 0, 200);
   await chain.jsonLater('backup', folder, join(chain.dir, '../backup'));
@@ -66,8 +63,8 @@ export async function move(chain, cluster) {
   rmSync(journalOf(folder), { recursive: true });
   await chain.jsonLater('restore', join(chain.dir, '../backup'), folder, '--accept=data-loss');
   const back = await chain.jsonLater('storage', 'move', folder, '--to', 'rocksdb');
-  expectOutput(/may belong to another directory/, 'storage', 'prune', folder, ...clusterOptions(cluster));   // The later copy has opened it.
-  const prune = ['storage', 'prune', folder, '--only-copy', ...clusterOptions(cluster)];
+  expectOutput(/has blocks of group group0 that this directory lacks/, 'storage', 'move', oldCopy, '--to', 'tikv', ...clusterOptions(cluster));
+  const prune = ['storage', 'prune', folder, '--accept=unseen-copy', ...clusterOptions(cluster)];
   // Earlier releases recorded only the prefix. The error says what to add.
   const record = join(folder, 'groups/group0/former-tikv-prefix');
   editFile(record, text => text.split(' ')[0]);
@@ -147,8 +144,8 @@ export async function alone(chain, cluster) {
   if (cluster.command) expectOutput(/cannot rebuild the journal.*state/, 'storage', 'rebuild-journal', folder);
   expectOutput(/TiKV still has the ledger/, 'restore', aside('backup'), folder);
   await chain.jsonLater('restore', aside('backup'), folder, '--accept=data-loss');
-  expectOutput(/a rebuilt journal/, 'storage', 'prune', folder);
-  assert((await chain.jsonLater('storage', 'prune', folder, '--only-copy')).deleted.length === 1, 'the replaced database was not deleted');
+  expectOutput(/add --accept data-loss/, 'storage', 'prune', folder, '--accept=unseen-copy');
+  assert((await chain.jsonLater('storage', 'prune', folder, kPruneRisks)).deleted.length === 1, 'the replaced database was not deleted');
   await start(chain);
   await expectAnswers(url, backedUp.block_number, backedUpAnswers);
   await pay(url);
@@ -196,41 +193,10 @@ export async function members(chain, cluster) {
   await rejoins();
   assert(/fetched the snapshot/.test(readFileSync(join(folder, 'log/node.log'), 'utf8')), 'the node did not join by snapshot');
   await stop(chain, folder);
-  await chain.jsonLater('storage', 'prune', folder, '--only-copy');
+  await chain.jsonLater('storage', 'prune', folder, kPruneRisks);
   assert((await databasesOf(chain, folder)).length === 1, 'unused databases are left');
   await chain.jsonLater('storage', 'verify', folder);
   console.log('members on TiKV recovered from lost journals and a lost quorum, and joined by snapshot');
-}
-
-// A clone of the disk has the same files and inodes, on a machine with another boot ID.
-async function cloneOf(chain) {
-  const bootId = join(chain.dir, '../boot-id');
-  writeFileSync(bootId, `${randomUUID()}\n`);
-  const script = 'mount --bind "$0" /proc/sys/kernel/random/boot_id && exec "$@"';
-  const execute = (...command) => promisify(execFile)('unshare', ['--map-root-user', '--mount', 'sh', '-c', script, bootId, ...command]);
-  if (await execute('true').catch(() => false)) return (...args) => execute(hanse, ...args);
-  skip('pruning from a clone of the disk', 'cannot create a mount namespace');
-  return undefined;
-}
-
-async function expectPruneRefusal(onClone, ...args) {
-  const { stdout, stderr } = await onClone('storage', 'prune', ...args).catch(error => error);
-  assert(/may belong to another directory/.test(stderr), `on a clone of the disk: ${stdout}${stderr}`);
-}
-
-export async function clone(chain, cluster) {
-  const folder = nodeFolder(chain, 0), onClone = await cloneOf(chain);
-  if (!onClone) return;
-  await moveToTikv(chain, folder, cluster);
-  chain.start();
-  await pay(chain.web3(0));
-  await stop(chain);
-  await onClone('chain', 'start', folder);
-  await pay(chain.web3(0));
-  await onClone('chain', 'stop', folder);
-  await onClone('storage', 'move', folder, '--to', 'rocksdb');
-  await expectPruneRefusal(onClone, folder, ...clusterOptions(cluster));
-  console.log("a clone of the disk cannot prune the node's ledger, even after it has written to it");
 }
 
 export async function removal(chain, cluster) {
@@ -249,29 +215,22 @@ export async function removal(chain, cluster) {
   const currentCopy = join(chain.dir, '../current-copy');
   cpSync(folder, currentCopy, { recursive: true });
   for (const one of [copy, currentCopy, folder]) await chain.jsonLater('group', 'remove', one, 'trade', '--accept=outage');
-  expectOutput(/may be in use/, 'storage', 'prune', copy, '--only-copy', ...pruneTrade);
-  expectOutput(/may belong to another directory/, 'storage', 'prune', currentCopy, ...pruneTrade);
-  const onClone = await cloneOf(chain);
-  if (onClone) await expectPruneRefusal(onClone, folder, ...pruneTrade);
+  expectOutput(/may be in use/, 'storage', 'prune', copy, kPruneRisks, ...pruneTrade);
+  expectOutput(/trade: the .* \(through block 1\), which has blocks[^]*unseen-copy --accept data-loss/, 'storage', 'prune', folder, ...pruneTrade);
   const prune = async (...args) => (await chain.jsonLater('storage', 'prune', folder, ...args)).deleted.length;
-  const counts = [await prune(), await prune(...pruneTrade), await prune(...pruneTrade)];
+  const counts = [await prune(), await prune(kPruneRisks, ...pruneTrade), await prune(...pruneTrade)];
   assert(counts.join() === '0,1,0', `pruning deleted ${counts} databases`);
+  await chain.jsonLater('group', 'recover', folder, 'trade');
+  expectOutput(/lost or was pruned/, 'group', 'start', folder, 'trade');
   await start(chain);
   await pay(chain.web3(0));
-  await chain.jsonLater('storage', 'verify', folder);
-
-  // A restore on the copy makes the running original's database look unused.
   await chain.jsonLater('backup', folder, join(chain.dir, '../backup'));
+
+  // A copy must not take the ledger over from the running original.
   rmSync(journalOf(currentCopy), { recursive: true });
-  await chain.jsonLater('restore', join(chain.dir, '../backup'), currentCopy, '--accept=data-loss');
-  expectOutput(/a running node has it open/, 'storage', 'prune', currentCopy, '--only-copy');
+  await Promise.all([['restore', join(chain.dir, '../backup'), currentCopy, '--accept=data-loss'], ['storage', 'move', copy, '--to', 'rocksdb']]
+    .map(async command => assert(/a running node has it open/.test(await chain.jsonLater(...command).catch(error => error.message)), `${command} ran`)));
   await stop(chain);
-  expectOutput(/may belong to another directory/, 'storage', 'prune', currentCopy);
-  await start(chain);   // The original's database becomes the current one again.
-  await stop(chain);
-  expectOutput(/may belong to another directory/, 'storage', 'prune', folder);
-  assert(await prune('--only-copy') === 1, "the copy's database was not deleted");
-  await chain.jsonLater('storage', 'verify', folder);
 
   // The node goes on in a copy. The retired directory created the database, but lacks the later blocks.
   const retired = join(chain.dir, '../retired');
@@ -282,14 +241,14 @@ export async function removal(chain, cluster) {
   await stop(chain);
   rmSync(journalOf(retired), { recursive: true });
   await chain.jsonLater('restore', join(chain.dir, '../backup'), retired, '--accept=data-loss');
-  expectOutput(/may belong to another directory/, 'storage', 'prune', retired);
-  await chain.jsonLater('storage', 'verify', folder);
-  console.log("a removed group's ledger is deleted only on request, and never from a copy, a clone or a retired directory of the node");
+  expectOutput(/add --accept data-loss/, 'storage', 'prune', retired, '--accept=unseen-copy');
+  await chain.jsonLater('storage', 'verify', folder, '--group', 'group0');
+  console.log("a removed group's ledger is deleted only on request, and a copy or a retired directory of the node takes no ledger over");
 }
 
 // Only the mock can interrupt a deletion on demand.
 export async function copies(chain, cluster) {
-  const folder = nodeFolder(chain, 0), url = chain.web3(0), [backup, trial, copy] = ['backup', 'trial', 'copy'].map(name => join(chain.dir, '..', name));
+  const folder = nodeFolder(chain, 0), url = chain.web3(0), [backup, trial] = ['backup', 'trial'].map(name => join(chain.dir, '..', name));
   await moveToTikv(chain, folder, cluster);
   chain.start();
   await chain.jsonLater('backup', folder, backup, '--with-keys');
@@ -298,31 +257,24 @@ export async function copies(chain, cluster) {
   await stop(chain);
   const prefix = await prefixOf(chain, folder);
 
-  // A copy that has only opened the ledger still needs it.
-  cpSync(folder, copy, { recursive: true });
-  await start(chain, copy);
-  await stop(chain, copy);
-  await chain.jsonLater('storage', 'move', folder, '--to', 'rocksdb');
-  expectOutput(/may belong to another directory/, 'storage', 'prune', folder, ...clusterOptions(cluster));
-
   // After a trial restore, the ledger that was opened last lacks the later blocks.
   await chain.jsonLater('restore', backup, trial, '--accept=data-loss');
   const trialPrefix = await prefixOf(chain, trial);
-  rmSync(journalOf(copy), { recursive: true });
-  expectOutput(/several ledgers/, 'storage', 'rebuild-journal', copy);
-  expectOutput(/no ledger under hanse\/0\//, 'storage', 'rebuild-journal', copy, '--prefix', 'hanse/0/');
-  const [rebuilt] = (await chain.jsonLater('storage', 'rebuild-journal', copy, '--prefix', prefix)).groups;
+  rmSync(journalOf(folder), { recursive: true });
+  expectOutput(/several ledgers/, 'storage', 'rebuild-journal', folder);
+  expectOutput(/no ledger under hanse\/0\//, 'storage', 'rebuild-journal', folder, '--prefix', 'hanse/0/');
+  const [rebuilt] = (await chain.jsonLater('storage', 'rebuild-journal', folder, '--prefix', prefix)).groups;
   assert(rebuilt.block_number === top, `the node resumes from block ${rebuilt.block_number} instead of ${top}`);
 
   // The mock gives the announcements, the entries and the catalog a store each. The deletion stops at the entries.
   await cluster.split([clusterKey(trialPrefix), clusterKey('hanse/o')]);
-  editFile(join(copy, 'config.ini'), setKey('timeout_ms', 3000));
+  editFile(join(folder, 'config.ini'), setKey('timeout_ms', 3000));
   await cluster.command('store 2 busy');
-  expectOutput(/busy/, 'storage', 'prune', copy, '--only-copy');
+  expectOutput(/busy/, 'storage', 'prune', folder, '--accept=unseen-copy');
   await cluster.command('store 2 ok');
-  const { deleted } = await chain.jsonLater('storage', 'prune', copy);
+  const { deleted } = await chain.jsonLater('storage', 'prune', folder, '--accept=unseen-copy');
   assert(deleted.join() === trialPrefix, `the resumed pruning deleted ${deleted}`);
-  console.log('a started copy keeps its ledger, a lost journal is not rebuilt from a trial restore, and interrupted pruning resumes');
+  console.log('a lost journal is not rebuilt from a trial restore, and interrupted pruning resumes');
 }
 
 // Only the mock can be slow or full on demand.

@@ -6,7 +6,7 @@ import { accept, option } from '../harness/chain.mjs';
 import { endStartedClients } from '../harness/site/max.mjs';
 import { startEtcd } from '../harness/site/servers.mjs';
 import { faults } from './faults.mjs';
-import { alone, clone, copies, limits, members, move, removal } from './procedures.mjs';
+import { alone, copies, limits, members, move, removal } from './procedures.mjs';
 
 export const stages = {
   faults: [faults, { nodes: 2 }],
@@ -14,7 +14,6 @@ export const stages = {
   alone: [alone, { nodes: 1, consensus: 'raft' }],   // Raft allows archiving after far fewer blocks.
   members: [members, { nodes: 4 }],
   removal: [removal, { nodes: 1 }],
-  clone: [clone, { nodes: 1 }],
   copies: [copies, { nodes: 1 }],
   limits: [limits, { nodes: 1, form: 'pro' }],
 };

@@ -1,17 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// What `hanse storage prune` and `rebuild-journal` read in TiKV: a node's list of ledgers, their sole writers and heartbeats.
+// What `hanse storage prune` and `rebuild-journal` read in TiKV: a node's list of ledgers, their blocks and heartbeats.
 import assert from 'node:assert/strict';
 import { cpSync, readFileSync, readdirSync, rmSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { hanse, until } from '../../e2e/harness/chain.mjs';
 import { runInterrupted } from '../../e2e/harness/interrupt.mjs';
-import { json, kTimeoutMs, kWorkspace, read, run, start, waitForSync, withServer, write } from './workspace.mjs';
+import { json, kTimeoutMs, kWorkspace, run, start, waitForSync, withServer } from './workspace.mjs';
 
 const kPort = 2379, kSecondPort = 2389, kOriginal = `${kWorkspace}/original/node0`, kCopy = 'copy/node0';
-const kBootIdFile = '/proc/sys/kernel/random/boot_id';
-// The boot ID, and the device, inode number and creation time of the group's directory.
-const kWriterName = /([0-9a-f-]{36}) (\d+):(\d+) (\d+) (\d+)\.(\d{9})/;
 
 const withMock = (directory, port, body) =>
   withServer({ program: join(dirname(hanse), 'tikv-double'), port, command: `-pd 127.0.0.1:${port} -kv 127.0.0.1:${port + 1} -dir ${directory}` }, body);
@@ -41,28 +38,12 @@ async function interrupt(command) {
   }
 }
 
-// Returns strace's options that give the original directory the identity in `writerName`. An unpacked directory has another
-// identity, and no file system lets a program set it.
-function identityOptions(writerName) {
-  const [, bootId, major, minor, inode, seconds, nanoseconds] = writerName.match(kWriterName);
-  const kStatxBasicStatsAndBtime = 0xfff, statx = Buffer.alloc(144); // The start of struct statx.
-  statx.writeUInt32LE(kStatxBasicStatsAndBtime, 0);
-  statx.writeBigUInt64LE(BigInt(inode), 32);
-  statx.writeBigInt64LE(BigInt(seconds), 80);
-  statx.writeUInt32LE(Number(nanoseconds), 88);
-  statx.writeUInt32LE(Number(major), 136);
-  statx.writeUInt32LE(Number(minor), 140);
-  return ['-P', kBootIdFile, '-e', `inject=read:poke_exit=@arg2=${Buffer.from(bootId).toString('hex')}`,
-    '-P', `${kOriginal}/groups/group0`, '-e', `inject=statx:poke_exit=@arg5=${statx.toString('hex')}`];
-}
-
-// Without --only-copy, only the directory that the ledgers name may delete them.
+// The replaced ledger has a block that the current one lacks. The released option accepts both risks.
 async function checkPruning(ledgers) {
   const prune = ['storage', 'prune', kOriginal, '--tikv', `127.0.0.1:${kSecondPort}`, '-o', 'json'];
-  assert.match(run(prune, { status: 1 }), /--only-copy/);
-  const withoutLeakCheck = ['-E', 'LSAN_OPTIONS=detect_leaks=0']; // LeakSanitizer does not work under ptrace.
-  const pruning = start(['-o', 'prune.trace', ...identityOptions(read('writer-name')), ...withoutLeakCheck, hanse, ...prune], 'strace');
-  assert.equal(await pruning.ended, 0, `the sole writer cannot prune: ${pruning.output}`);
+  assert.match(run(prune, { status: 1 }), /through block 2\), which has blocks/);
+  const pruning = start([...prune, '--only-copy']);
+  assert.equal(await pruning.ended, 0, pruning.output);
   assert.deepEqual(JSON.parse(pruning.output.match(/^\{[^]*\}/m)[0]).deleted, ledgers.map(({ prefix }) => prefix));
 }
 
@@ -77,7 +58,7 @@ async function checkLedgersContinue([, replaced, current]) {
 }
 
 // A node has three ledgers in TiKV: an unfinished one, one that a restore has replaced, and the current one.
-// `original` is the sole writer of all three, and has since moved to RocksDB. `copy` is a copy from just before that move.
+// `original` wrote all three, and has since moved to RocksDB. `copy` is a copy from just before that move.
 const severalLedgers = {
   create: () => withMock('tikv', kPort, async () => {
     run('chain new original --nodes 1 --fund-test-accounts');
@@ -90,7 +71,6 @@ const severalLedgers = {
     await interrupt(restore);
     run(restore);
     await addBlock('original', listLedgers(kOriginal)[2].prefix);
-    write('writer-name', readMockLog().match(kWriterName)[0]);
     rmSync(`${kOriginal}/groups/group0/data.moved`, { recursive: true });
     cpSync('original', 'copy', { recursive: true });
     run(`storage move ${kOriginal} --to rocksdb`);

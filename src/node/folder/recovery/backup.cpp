@@ -16,7 +16,6 @@
 #include "node/folder/closed_group.hpp"
 #include "node/folder/encrypted_node.hpp"
 #include "node/folder/ledger_copy.hpp"
-#include "node/folder/paths.hpp"
 #include "node/folder/pending_operation.hpp"
 #include "node/folder/store_directory.hpp"
 #include "os/directories.hpp"
@@ -79,14 +78,27 @@ std::string sums_text(const Sums& sums) {
   return text;
 }
 
+// At the top of a backup, a restore reads only these files.
+bool is_restored(const std::string& name) {
+  return name.contains('/') || name.ends_with(".ini") || name == "left-out.txt";
+}
+
+// As with `sha256sum -c`, a file that is not listed is no damage. One inside a part of the backup would be restored
+// with that part, so it must go.
 Result<void> check_sums(const fs::path& folder, const OnProgress& on_progress) {
   const auto listed = read_small_file((folder / kSums).string());
   if (!listed) return fail(Code::corrupt, "{} is not a complete backup: {}", folder.string(), listed.error().text);
-  const auto found = TRY(sums_in(folder, on_progress));
+  Sums found = TRY(sums_in(folder, on_progress));
+  const auto is_extra = [&](const std::string& name) { return !listed->contains(fmt::format("  {}\n", name)); };
+  std::erase_if(found, [&](const auto& file) { return is_extra(file.first) && !is_restored(file.first); });
   if (sums_text(found) == *listed) return {};
-  for (const auto& [name, sum] : found)
-    if (listed->find(fmt::format("{}  {}\n", sum, name)) == listed->npos)
+  for (const auto& [name, sum] : found) {
+    if (is_extra(name))
+      return fail(Code::corrupt, "{} has an extra file, {}, which {} does not list; move it out of the backup",
+                  folder.string(), name, kSums);
+    if (!listed->contains(fmt::format("{}  {}\n", sum, name)))
       return fail(Code::corrupt, "{} is damaged: {} does not match {}", folder.string(), name, kSums);
+  }
   return fail(Code::corrupt, "{} is damaged: a file listed in {} is missing", folder.string(), kSums);
 }
 
@@ -143,7 +155,15 @@ Result<FileDescriptor> lock_destination(const std::string& to) {
   return lock;
 }
 
-bool has_ever_run(const GroupFolder& group) { return store_state(group.data_folder) != StoreState::unused; }
+// A group without a database must not keep the others from being backed up. If no group has one, the backup fails.
+bool is_omitted(const NodeConfig& config, const GroupFolder& group) {
+  const auto has_database = [](const GroupFolder& one) {
+    return one.status != GroupStatus::removed && !is_given_up(one.data_folder);
+  };
+  if (has_database(group)) return false;
+  if (group.status == GroupStatus::removed || std::ranges::any_of(config.groups, has_database)) return true;
+  return group.status == GroupStatus::stopped && store_state(group.data_folder) == StoreState::unused;
+}
 
 std::string wanted_file(const std::string& data) { return data + ".copy.wanted"; }
 std::string refused_file(const std::string& data) { return data + ".copy.refused"; }
@@ -174,9 +194,7 @@ Result<BackedUpGroups> write_backup(const NodeConfig& config, const std::string&
                                     kSums, config.chain_id);
     facts += fmt::format("time = {}\n", utc_text(wall_clock_ms()));
     for (const GroupFolder& group : config.groups) {
-      if (group.status == GroupStatus::removed) continue;
-      const bool may_omit = group.status == GroupStatus::stopped || std::ranges::any_of(config.groups, has_ever_run);
-      if (may_omit && !has_ever_run(group)) continue;
+      if (is_omitted(config, group)) continue;
       const CopyLocalStore copy = group.status == GroupStatus::running ? copy_store : copy_closed_store;
       const auto one =
           back_up(config, group, copy, fs::path(to) / "groups" / group.id, facts, with_subject(on_progress, group.id));

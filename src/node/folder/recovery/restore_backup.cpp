@@ -3,6 +3,7 @@
 #include "node/folder/recovery/restore_backup.hpp"
 
 #include <filesystem>
+#include <map>
 
 #include "base/hex.hpp"
 #include "node/folder/closed_group.hpp"
@@ -25,6 +26,8 @@ namespace hanse::node {
 namespace {
 
 namespace fs = std::filesystem;
+
+using AwaitedBlocks = std::map<std::string, BlockNumber>;  // The results of CheckHistory, by group.
 
 Result<void> check_belongs(ConfigFile& facts, const std::string& from, const NodeConfig& config) {
   if (const std::string chain = facts.text_or("backup", "chain", ""); chain != config.chain_id)
@@ -59,10 +62,11 @@ Result<void> check_named_group(ConfigFile& facts, const std::string& from, const
 
 // Returns nothing if no other member is known. The startup check then waits for unknown ones.
 std::optional<ordering::RestoredBackup> barrier_for(const ledger::LedgerView& view, const StorePlace& place,
-                                                    const RestoreOptions& options) {
+                                                    const RestoreOptions& options, BlockNumber awaited) {
   const GroupConfig& config = view.config();
   const GroupConfig latest = known_config(place).value_or(config);
-  ordering::RestoredBackup backup{.number = view.head().number, .skips_absent = options.skips_absent};
+  ordering::RestoredBackup backup{.number = std::max(view.head().number, awaited),
+                                  .skips_absent = options.skips_absent};
   const auto is_new = [&](const NodeId& node) { return !is_member(config, node); };
   const bool others_know_epoch = latest.sealers.size() > 1 || std::ranges::any_of(latest.observers, is_new);
   // Members may have joined after the backup. If they are restored too, they at least know of their own admission.
@@ -72,19 +76,33 @@ std::optional<ordering::RestoredBackup> barrier_for(const ledger::LedgerView& vi
   }
   const bool is_alone =
       config.sealers.size() + config.candidates.size() + config.observers.size() == 1 && is_member(config, place.self);
-  return is_alone && backup.epoch_min == 0 && !options.skips_absent ? std::nullopt : std::optional(backup);
+  const bool awaits_nothing = is_alone && backup.epoch_min == 0 && awaited <= view.head().number;
+  return awaits_nothing && !options.skips_absent ? std::nullopt : std::optional(backup);
 }
 
 // Records when a node that has lost its latest votes may vote again.
-Result<BackedUpGroup> plan_voting(ledger::Ledger& ledger, const StorePlace& place, const RestoreOptions& options) {
+Result<BackedUpGroup> plan_voting(ledger::Ledger& ledger, const StorePlace& place, const RestoreOptions& options,
+                                  BlockNumber awaited) {
   const auto view = ledger.view();
   BackedUpGroup out{place.genesis.config.group_id, view->head().number, view->head().header};
   TRY(keep_config(place, view->config()));
   out.silent = !options.votes && can_fetch_again(place);
-  const auto barrier = out.silent ? std::nullopt : barrier_for(*view, place, options);
+  const auto barrier = out.silent ? std::nullopt : barrier_for(*view, place, options, awaited);
   out.waits_for_members = barrier.has_value();
   if (out.silent || barrier) TRY(note_votes_lost(ledger, barrier));
   return out;
+}
+
+// `saved` is the backup's data directory, next to which it has the configuration of its time.
+Result<BlockNumber> check_history(const GroupFolder& group, const std::string& saved, const RestoreOptions& options) {
+  if (!options.check_history) return 0;
+  const auto own = TRY(identity_of(group, group.genesis_file));
+  const auto known_at = [&](const std::string& folder) {
+    return known_config({folder, own.genesis, own.key.public_key}).value_or(own.genesis.config);
+  };
+  const std::string& newer = known_at(saved).epoch > known_at(group.data_folder).epoch ? saved : group.data_folder;
+  const bool is_silent = !options.votes && can_fetch_again({newer, own.genesis, own.key.public_key});
+  return options.check_history(group, known_at(newer), is_silent);
 }
 
 Result<void> copy_from_backup(const fs::path& source, const NodeConfig& config, const StorePlace& place,
@@ -100,7 +118,7 @@ Result<void> copy_from_backup(const fs::path& source, const NodeConfig& config, 
 }
 
 Result<BackedUpGroup> fill_store(ConfigFile& facts, const fs::path& from, const NodeConfig& config,
-                                 const GroupFolder& group, const RestoreOptions& options) {
+                                 const GroupFolder& group, const RestoreOptions& options, BlockNumber awaited) {
   const auto own = TRY(identity_of(group, group.genesis_file));
   const fs::path source = from / "groups" / group.id;
   const std::string& data = group.data_folder;
@@ -111,7 +129,7 @@ Result<BackedUpGroup> fill_store(ConfigFile& facts, const fs::path& from, const 
   const auto ledger = TRY(open_ledger_at(place));
   if (to_hex(ledger->view()->head().header) != facts.text_or(group.id, "block_hash", ""))
     return fail(Code::corrupt, "the last block in {} does not match backup.ini", source.string());
-  return plan_voting(*ledger, place, options);
+  return plan_voting(*ledger, place, options, awaited);
 }
 
 // The index may describe blocks above the backup. A snapshot or data.lost would replace the restored database.
@@ -127,10 +145,11 @@ Result<void> activate_store(const std::string& node_id, const GroupFolder& group
 
 Result<BackedUpGroups> restore_groups(ConfigFile& facts, const std::string& from, const NodeConfig& config,
                                       std::span<const GroupFolder> groups, const RestoreOptions& options,
-                                      const RestoreMore& more) {
+                                      const AwaitedBlocks& awaited, const RestoreMore& more) {
   for (const GroupFolder& group : groups) TRY(begin_filling(group.data_folder));
   BackedUpGroups restored;
-  for (const GroupFolder& group : groups) restored.push_back(TRY(fill_store(facts, from, config, group, options)));
+  for (const GroupFolder& group : groups)
+    restored.push_back(TRY(fill_store(facts, from, config, group, options, awaited.at(group.id))));
   TRY(more ? more(facts) : Result<void>());
   report_progress(options.on_progress, {"syncing to disk"});
   for (const GroupFolder& group : groups) TRY(activate_store(facts.text_or(group.id, "node", ""), group));
@@ -150,9 +169,8 @@ Result<void> mark_as_missing(const GroupFolder& group) {
 
 std::string restore_command(const std::string& from, const NodeConfig& config, const RestoreOptions& options) {
   std::error_code ignored;
-  return fmt::format("hanse restore {} {}{}{}{}", fs::absolute(from, ignored).string(), config.folder,
-                     options.group.empty() ? "" : " --group " + options.group,
-                     options.votes ? " --accept rollback" : "", options.skips_absent ? " --accept absent-members" : "");
+  return fmt::format("hanse restore {} {}{}{}", fs::absolute(from, ignored).string(), config.folder,
+                     options.group.empty() ? "" : " --group " + options.group, accepted_risks(options));
 }
 
 Result<BackedUpGroup> rebuild_journal(const NodeConfig& config, const GroupFolder& group,
@@ -164,13 +182,14 @@ Result<BackedUpGroup> rebuild_journal(const NodeConfig& config, const GroupFolde
         Code::refused,
         "{} marks the data in TiKV as damaged; restore a backup, or delete that file if the cluster has been repaired",
         lost_tikv_file(place.folder));
+  const BlockNumber awaited = TRY(check_history(group, group.data_folder, options));
   TRY(begin_filling(place.folder));
   auto journal = TRY(kv::open_rocksdb(place.folder));
   TRY(kv::rebuild_tikv_journal(cluster_of(config.tikv), *journal, owner_of(place), options.tikv_prefix));
   journal.reset();
   auto ledger = TRY(open_ledger_at(place));
   TRY(ledger::verify_ledger(*ledger->view(), with_subject(options.on_progress, group.id)));
-  auto rebuilt = TRY(plan_voting(*ledger, place, options));
+  auto rebuilt = TRY(plan_voting(*ledger, place, options, awaited));
   ledger.reset();
   TRY(activate_store(to_hex(own.key.public_key), group));
   return rebuilt;
@@ -203,6 +222,16 @@ Error nothing_to_restore(const std::string& from, const NodeConfig& config, cons
 
 }  // namespace
 
+std::string accepted_risks(const RestoreOptions& options) {
+  std::string text;
+  for (const auto& [name, is_accepted] : {std::pair("rollback", options.votes),
+                                          {"absent-members", options.skips_absent},
+                                          {"data-loss", options.loses_blocks},
+                                          {"old-credentials", options.trusts_credentials}})
+    if (is_accepted) text += fmt::format(" --accept {}", name);
+  return text;
+}
+
 Result<RestoredGroups> restore_backup(const std::string& from, const NodeConfig& config, const RestoreOptions& options,
                                       const RestoreMore& more, bool lacks_more) {
   auto facts = TRY(verify_backup(from, options.on_progress));
@@ -220,9 +249,16 @@ Result<RestoredGroups> restore_backup(const std::string& from, const NodeConfig&
       TRY(PendingOperation::begin(config.folder, kRestoreOperation, restore_command(from, config, options)));
   if (lacking.empty() && !lacks_more && !operation.is_resumed())
     return std::unexpected(nothing_to_restore(from, config, out));
-  if (config.storage == StorageEngine::tikv && !options.replaces_tikv && !operation.is_resumed())
-    for (const GroupFolder& group : lacking) TRY(check_tikv_has_no_ledger(config, group));
-  auto restored = restore_groups(facts, from, config, lacking, options, more);
+  const bool keeps_tikv = config.storage == StorageEngine::tikv && !options.loses_blocks && !operation.is_resumed();
+  AwaitedBlocks awaited;
+  for (const GroupFolder& group : lacking) {
+    const auto history = check_history(group, fs::path(from) / "groups" / group.id / "data", options);
+    // One risk overrides both checks, so the operator must hear of both.
+    if (const auto vacant = keeps_tikv ? check_tikv_has_no_ledger(config, group) : Result<void>(); !vacant)
+      return fail(vacant.error(), "{}{}", vacant.error().text, history ? "" : "\n" + history.error().text);
+    awaited[group.id] = TRY(history);
+  }
+  auto restored = restore_groups(facts, from, config, lacking, options, awaited, more);
   if (!restored) {
     for (const GroupFolder& group : lacking) abandon_filling(group.data_folder);
     return pass(restored);

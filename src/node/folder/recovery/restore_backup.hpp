@@ -8,18 +8,26 @@
 #pragma once
 
 #include "node/folder/recovery/backup.hpp"
+#include "protocol/group_config.hpp"
 
 namespace hanse::node {
+
+// Is called for each group before anything is changed. `known` is its newest known configuration, and `is_silent` means
+// that the other sealers will decide without this node. Returns a block that the node must have before it votes.
+using CheckHistory = std::function<Result<BlockNumber>(const GroupFolder&, const GroupConfig& known, bool is_silent)>;
 
 struct RestoreOptions {
   std::string group = {};     // empty: all groups and channels
   bool votes = false;         // every member is being restored
   bool skips_absent = false;  // as in ordering::RestoredBackup
   OnProgress on_progress = {};
-  bool replaces_tikv = false;       // The backup replaces a ledger that TiKV still has.
+  bool loses_blocks = false;        // The operator gives up newer copies, such as a ledger that TiKV still has.
   bool trusts_credentials = false;  // The operator knows that nothing was revoked after the backup.
   std::string tikv_prefix = {};     // Chooses among several ledgers in TiKV when a journal is rebuilt.
+  CheckHistory check_history = {};
 };
+
+std::string accepted_risks(const RestoreOptions& options);  // As typed: " --accept rollback" and so on.
 
 struct RestoredGroups {
   BackedUpGroups restored;

@@ -108,7 +108,7 @@ Result<void> TikvStore::flush() {
 Result<void> TikvStore::put_batches(std::span<const Batch* const> batches, const Horizon& horizon) {
   TRY(check_marks());
   announced_ = std::max<Sequence>(announced_, horizon.sequence);
-  TRY(put_mark(client_, Space::announced, horizon.sequence, sole_writer_));
+  TRY(put_mark(client_, Space::announced, horizon.sequence));
   std::vector<Sequence> pins;  // Later readers see all of these batches.
   {
     const std::lock_guard lock(pins_mutex_);

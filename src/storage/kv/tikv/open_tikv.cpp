@@ -109,17 +109,8 @@ Result<Identity> find_identity(const TikvCluster& cluster, KvStore& journal, con
               prefix_of(*current));
 }
 
-// Returns the name for this process's announcements. Another writer's name is erased immediately, because this
-// process needs the database even if it never flushes. A full cluster rejects that write, but must still serve reads.
-Result<std::string> update_sole_writer(const Client& client, const Marks& marks, const std::string& writer) {
-  const std::string recorded = TRY(read_sole_writer(client));
-  if (marks.announced == 0 || recorded == writer) return writer;
-  if (!recorded.empty()) std::ignore = put_mark(client, Space::announced, marks.announced);
-  return std::string();
-}
-
 Result<std::unique_ptr<TikvStore>> open_store(const TikvCluster& cluster, std::unique_ptr<KvStore> journal,
-                                              TikvOptions options, const Tuning& tuning) {
+                                              const TikvOptions& options, const Tuning& tuning) {
   const auto catalog = TRY(Catalog::open(cluster, options.owner));
   if (options.is_reader) TRY(tikv_prefix(*journal));
   const auto identity = TRY(find_identity(cluster, *journal, catalog, !options.owner.empty()));
@@ -141,7 +132,6 @@ Result<std::unique_ptr<TikvStore>> open_store(const TikvCluster& cluster, std::u
   if (identity.has_gaps) recovered.gaps = TRY(read_gaps(client));
   recovered.witnesses = TRY(of_journal(Witnesses::load(*journal->snapshot())));
   recovered.witnesses.catch_up(marks.completed);
-  if (!options.is_reader) options.writer = TRY(update_sole_writer(client, marks, options.writer));
   if (!options.owner.empty()) TRY(catalog.make_current(identity.id));
   return std::make_unique<TikvStore>(std::move(client), std::move(journal), std::move(recovered), options, tuning);
 }
@@ -196,11 +186,21 @@ Result<void> rebuild_tikv_journal(const TikvCluster& cluster, KvStore& journal, 
 }
 
 Result<void> erase_tikv_ranges(const TikvCluster& cluster, std::unique_ptr<KvStore> journal,
-                               std::span<const KeyRange> ranges, const std::string& writer) {
-  const auto store = TRY(tikv::open_store(cluster, std::move(journal), {.writer = writer}, {}));
+                               std::span<const KeyRange> ranges) {
+  const auto store = TRY(tikv::open_store(cluster, std::move(journal), {}, {}));
   TRY(flush_all(*store));
   for (const KeyRange& range : ranges) TRY(store->erase_range(range));
   return {};
+}
+
+Result<void> read_tikv(const TikvCluster& cluster, const std::string& prefix,
+                       const std::function<Result<void>(const Snapshot&)>& read) {
+  auto client = TRY(tikv::Client::make(cluster, prefix));
+  tikv::Recovered recovered;
+  recovered.progress.flushed = TRY(tikv::read_marks(client)).completed;
+  if (recovered.progress.flushed >= tikv::kGapSize) recovered.gaps = TRY(tikv::read_gaps(client));
+  const tikv::TikvStore store(std::move(client), open_memory(), std::move(recovered), {.is_reader = true}, {});
+  return read(*store.snapshot());
 }
 
 Result<std::string> tikv_prefix(const KvStore& journal) {

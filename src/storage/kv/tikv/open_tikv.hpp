@@ -17,8 +17,7 @@ namespace hanse::kv {
 
 struct TikvOptions {
   StoreMemory memory = {};
-  std::string owner = {};   // If set, this becomes the owner's current database.
-  std::string writer = {};  // Identifies the caller for tikv_sole_writer().
+  std::string owner = {};  // If set, this becomes the owner's current database.
   Log log = {};
   bool filters_keys = false;  // Scans the keys in the background, so that reads of absent keys need no request.
   bool is_reader = false;     // Never writes to the cluster.
@@ -50,7 +49,12 @@ Result<void> rebuild_tikv_journal(const TikvCluster& cluster, KvStore& journal, 
 
 // Flushes the journal, and deletes the ranges with all their versions. This is not atomic, but can be repeated.
 Result<void> erase_tikv_ranges(const TikvCluster& cluster, std::unique_ptr<KvStore> journal,
-                               std::span<const KeyRange> ranges, const std::string& writer = {});
+                               std::span<const KeyRange> ranges);
+
+// Calls `read` with the database under `prefix` as of its last complete flush. It needs no journal and writes nothing.
+// A process that has the database open may delete versions that `read` needs.
+Result<void> read_tikv(const TikvCluster& cluster, const std::string& prefix,
+                       const std::function<Result<void>(const Snapshot&)>& read);
 
 // Returns the prefix of the database's keys in the cluster. Fails with not_found if the journal is empty.
 Result<std::string> tikv_prefix(const KvStore& journal);

@@ -108,28 +108,20 @@ TEST_F(TikvRecovery, AFailingSweepLeavesTheDatabaseReady) {
   EXPECT_EQ(raw_rows(raw_, 'r').size(), 2u);
 }
 
-TEST_F(TikvRecovery, AWriterIsTheOnlyOneUntilAnotherOpensTheDatabase) {
-  const auto sole_writer = [&] { return tikv_sole_writer(cluster_.address(), raw_.prefix()).value_or("error"); };
-  const auto flush_as = [&](const char* writer) {
-    reopen({{0}, kOwner, writer});
-    flushed("a", writer);
-    return sole_writer();
+TEST_F(TikvRecovery, FlushedDataIsReadWithoutAJournal) {
+  const auto read_flushed = [&] {
+    std::optional<Bytes> value;
+    EXPECT_TRUE(read_tikv(cluster_.address(), raw_.prefix(), [&](const Snapshot& snapshot) -> Result<void> {
+      value = TRY(snapshot.get(as_bytes("a")));
+      return {};
+    }));
+    return value;
   };
-  EXPECT_EQ(sole_writer(), "");
-  EXPECT_EQ(flush_as("original"), "original");
-  reopen({.writer = "backup", .is_reader = true});
-  EXPECT_EQ(flush_as("original"), "original");
-  reopen({{0}, kOwner, "clone"});
-  EXPECT_EQ(sole_writer(), "");
-  EXPECT_EQ(flush_as("clone"), "");
-  EXPECT_EQ(flush_as("original"), "");
-}
-
-TEST_F(TikvRecovery, AWriterIsNotTheOnlyOneAfterAnUnnamedOne) {
   flushed("a", "1");
-  reopen({{0}, kOwner, "upgraded"});
+  EXPECT_EQ(read_flushed(), to_bytes("1"));
+  rebuild_journal();
   flushed("a", "2");
-  EXPECT_EQ(tikv_sole_writer(cluster_.address(), raw_.prefix()).value_or("error"), "");
+  EXPECT_EQ(read_flushed(), to_bytes("2"));
 }
 
 TEST_F(TikvRecovery, ARebuiltJournalResumesFromTheLastCompleteFlush) {

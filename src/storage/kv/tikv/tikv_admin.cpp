@@ -35,11 +35,6 @@ Result<std::uint64_t> tikv_announced_batch(const TikvCluster& cluster, const std
   return TRY(tikv::read_marks(client)).announced;
 }
 
-Result<std::string> tikv_sole_writer(const TikvCluster& cluster, const std::string& prefix) {
-  const auto client = TRY(tikv::Client::make(cluster, prefix));
-  return tikv::read_sole_writer(client);
-}
-
 Result<std::optional<std::string>> find_open_tikv_database(const TikvCluster& cluster,
                                                            const std::vector<TikvDatabase>& databases,
                                                            std::chrono::milliseconds period) {
@@ -52,9 +47,12 @@ Result<std::optional<std::string>> find_open_tikv_database(const TikvCluster& cl
   std::vector<Activity> before;
   before.reserve(databases.size());
   for (const TikvDatabase& database : databases) before.push_back(TRY(read_activity(database)));
-  if (!databases.empty()) std::this_thread::sleep_for(period);
-  for (std::size_t i = 0; i < databases.size(); ++i)
-    if (TRY(read_activity(databases[i])) != before[i]) return databases[i].prefix;
+  constexpr int kLookCount = 20;
+  for (int look = 0; look < kLookCount && !databases.empty(); ++look) {
+    std::this_thread::sleep_for(period / kLookCount);
+    for (std::size_t i = 0; i < databases.size(); ++i)
+      if (TRY(read_activity(databases[i])) != before[i]) return databases[i].prefix;
+  }
   return std::nullopt;
 }
 

@@ -26,11 +26,8 @@ struct TikvDatabase {
 Result<std::vector<TikvDatabase>> tikv_databases(const TikvCluster& cluster, const std::string& owner);
 // Returns the sequence number of the last batch that any process has started to flush to the database.
 Result<std::uint64_t> tikv_announced_batch(const TikvCluster& cluster, const std::string& prefix);
-// Returns the TikvOptions::writer of all processes that have opened the database for writing. Returns an empty string
-// if they differed, if there was no flush, or if the journal was rebuilt.
-Result<std::string> tikv_sole_writer(const TikvCluster& cluster, const std::string& prefix);
-// Watches the databases for `period`, and returns the prefix of one that a process has open. An idle process is seen
-// every 10 s.
+// Watches the databases for `period`, and returns the prefix of one that a process has open as soon as it is seen. An
+// idle process is seen every 10 s.
 Result<std::optional<std::string>> find_open_tikv_database(const TikvCluster& cluster,
                                                            const std::vector<TikvDatabase>& databases,
                                                            std::chrono::milliseconds period = std::chrono::seconds(20));

@@ -32,7 +32,6 @@ TikvStore::TikvStore(Client client, std::unique_ptr<KvStore> journal, Recovered 
       announced_(opened_at_),
       replicated_(recovered.progress.flushed),
       trimmed_(recovered.progress.flushed),
-      sole_writer_(options.writer),
       sweep_(client_, gaps_, std::move(recovered.progress.swept_to), tuning.hold_expiry) {
   for (auto& batch : recovered.batches) overlay_.add(std::move(batch));
   overlay_bytes_ = overlay_.bytes();

@@ -163,7 +163,6 @@ class TikvStore final : public KvStore {
 
   // Only the flush thread uses these members.
   Sequence replicated_, trimmed_;
-  std::string sole_writer_;                                     // Empty if another writer may have flushed.
   std::deque<std::pair<Clock::time_point, Horizon>> horizons_;  // of the flushes within the grace, and one before
   std::size_t unswept_count_ = 0;                               // versions put that the sweep has not been paid for
   Sweep sweep_;

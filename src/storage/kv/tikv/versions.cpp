@@ -120,16 +120,9 @@ Result<Marks> read_marks(const Client& client) {
   return marks;
 }
 
-Result<void> put_mark(const Client& client, Space space, Sequence sequence, std::string_view writer) {
-  const RawRow row{encode_version({space, {}, sequence, 1}), encode_piece(as_bytes(writer), sequence)};
+Result<void> put_mark(const Client& client, Space space, Sequence sequence) {
+  const RawRow row{encode_version({space, {}, sequence, 1}), encode_piece({}, sequence)};
   return client.put({&row, 1});
-}
-
-Result<std::string> read_sole_writer(const Client& client) {
-  const auto newest = TRY(scan_versions(client, range_of(Space::announced, {}, ~Sequence{0}), 1, Fetch::rows));
-  if (newest.empty()) return std::string();
-  const auto writer = decode_piece(newest.front().first_piece, newest.front().version.sequence);
-  return writer ? std::string(as_text(*writer)) : std::string();
 }
 
 Result<void> put_heartbeat(const Client& client) {

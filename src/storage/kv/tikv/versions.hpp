@@ -38,10 +38,7 @@ struct Marks {
   Sequence completed = 0;  // no batch up to it is missing
 };
 Result<Marks> read_marks(const Client& client);
-// An announcement names its `writer` only if that has flushed all earlier batches too.
-Result<void> put_mark(const Client& client, Space space, Sequence sequence, std::string_view writer = {});
-// Returns the writer that the newest announcement names, or an empty string.
-Result<std::string> read_sole_writer(const Client& client);
+Result<void> put_mark(const Client& client, Space space, Sequence sequence);
 
 // Shows other processes that a database without writes is open. Each call stores a different value.
 Result<void> put_heartbeat(const Client& client);
