@@ -74,11 +74,11 @@ TEST_F(AccessBackup, ARestoredPolicyAdmitsNoCredentialUntilItIsReviewed) {
 
 TEST_F(AccessBackup, NewerFilesAreLeftAlone) {
   back_up_and_revoke();
-  const auth::AuditHead head = verify().head;
+  const std::uint64_t last = verify().head.sequence;
   lose("groups/group0/data");
   ASSERT_EQ(error_text_of(restore()), "");
   EXPECT_TRUE(chain_.policy().clients.at("payments").is_revoked);
-  EXPECT_EQ(verify().head, head);
+  EXPECT_EQ(verify().head.sequence, last + 1);  // The record of the restore.
   EXPECT_EQ(warnings_, "");
 }
 
@@ -92,7 +92,7 @@ TEST_F(AccessBackup, ARestoredLogIsReportedAsIncomplete) {
   EXPECT_PRED_FORMAT2(IsSubstring, "restored from a backup", verify().open_loss);
   auth::acknowledge_audit_loss(chain_.at("node0/audit"), {.source = "cli"}).value();
   EXPECT_FALSE(verify().problem);
-  EXPECT_EQ(verify().records, saved_records + 2);
+  EXPECT_EQ(verify().records, saved_records + 3);  // The loss, the restore and the acknowledgement.
 }
 
 TEST_F(AccessBackup, ARestoredLogReusesNoNumberThatTheCheckpointKnows) {
@@ -100,7 +100,7 @@ TEST_F(AccessBackup, ARestoredLogReusesNoNumberThatTheCheckpointKnows) {
   const std::uint64_t last = verify().head.sequence;
   lose("audit");
   ASSERT_EQ(error_text_of(restore()), "");
-  EXPECT_EQ(verify().head.sequence, last + 1);
+  EXPECT_EQ(verify().head.sequence, last + 3);  // The gap, the lost records and the restore.
   EXPECT_EQ(verify().first_sequence, 1u);
 }
 
@@ -108,9 +108,9 @@ TEST_F(AccessBackup, OldRecordsReturnToALogThatContinuedAfterItsLoss) {
   back_up_and_revoke();
   lose("audit");
   chain_.add("reports");
-  const auth::AuditHead head = verify().head;
+  const std::uint64_t last = verify().head.sequence;
   ASSERT_EQ(error_text_of(restore()), "");
-  EXPECT_EQ(verify().head, head);
+  EXPECT_EQ(verify().head.sequence, last + 1);
   EXPECT_EQ(verify().first_sequence, 1u);
 }
 

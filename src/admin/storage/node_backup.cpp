@@ -2,6 +2,8 @@
 // Copyright the Hanse authors
 #include "admin/storage/node_backup.hpp"
 
+#include <fmt/ranges.h>
+
 #include <filesystem>
 
 #include "admin/process/node_pair.hpp"
@@ -12,6 +14,7 @@
 #include "admin/storage/ledger_storage.hpp"
 #include "admin/storage/policy_backup.hpp"
 #include "admin/storage/sqlite_backup.hpp"
+#include "admin/storage/storage_audit.hpp"
 #include "node/folder/closed_group.hpp"
 #include "node/folder/group_status.hpp"
 #include "node/folder/open_store.hpp"
@@ -69,6 +72,18 @@ Result<node::BackedUp> back_up_process(const std::string& node_folder, const std
       notify(fmt::format("warning: group {} has no database yet and was not backed up", group.id));
   }
   return written;
+}
+
+// Summarises a backup or a restore for the audit log.
+std::string describe_contents(const node::BackedUp& contents) {
+  std::vector<std::string> parts = contents.parts;
+  for (const node::BackedUpGroup& group : contents.groups)
+    parts.push_back(fmt::format("{} through block {}", group.id, group.number));
+  for (const node::BackedUpChannel& channel : contents.channels)
+    parts.push_back(fmt::format("{} through block {}", channel.store.name(), channel.number));
+  if (contents.has_policy) parts.emplace_back("access policy");
+  if (!contents.audit_logs.empty()) parts.emplace_back("audit logs");
+  return fmt::to_string(fmt::join(parts, ", "));
 }
 
 // A restored member of a pair leads only after a promotion, which overwrites the other member's databases.
@@ -205,6 +220,11 @@ Result<node::BackedUp> back_up(const std::string& node_folder, const std::string
   const auto current = TRY(current_member(node_folder));
   if (!current.warning.empty()) notify(fmt::format("warning: {}", current.warning));
   auto written = TRY(back_up_process(current.node.folder, to, notify, options));
+  audit_storage_command(current.node.folder,
+                        {.action = options.with_keys ? "backup --with-keys" : "backup",
+                         .target = path_of_copy(to),
+                         .detail = describe_contents(written)},
+                        notify);
   return written;
 }
 
@@ -244,6 +264,10 @@ Result<RestoreReport> restore_backup(const std::string& from, const std::string&
                     "docs/operate/runbooks/recovery.md#lost-disk",
                     id));
   if (options.group.empty()) warn_of_channels({config.folder}, restored.channels, notify);
+  audit_storage_command(
+      node_folder,
+      {.action = "restore", .target = backup, .detail = describe_contents(restored) + node::accepted_risks(options)},
+      notify);
   return RestoreReport{restored, step_after_restore(config, restored.groups)};
 }
 

@@ -13,6 +13,7 @@
 #include "admin/process/node_pair.hpp"
 #include "admin/site/site_change.hpp"
 #include "admin/site/site_standby.hpp"
+#include "admin/storage/storage_audit.hpp"
 #include "keys/encryption/encrypted_pem.hpp"
 #include "keys/encryption/file_stream.hpp"
 #include "node/folder/closed_group.hpp"
@@ -136,6 +137,13 @@ Result<void> begin_encryption(const LocalNode& home, std::optional<encryption::E
   return node::write_first_key(home.config, *plan);
 }
 
+// The new key is in force from the moment that encryption.ini is written, even if the command is then interrupted.
+void audit_encryption(const char* action, const LocalNode& home, const Notify& notify) {
+  const auto keys = encryption::load_wrapped_keys(node::keys_file_in(home.config.folder));
+  const std::string detail = keys ? fmt::format("{}, using {}", name_of(keys->cipher), describe(keys->service)) : "";
+  audit_storage_command(home.folder, {.action = action, .detail = detail}, notify);
+}
+
 // Marks all nodes first, so that `hanse doctor` also names those that an interrupted command did not reach.
 Result<std::vector<node::PendingOperation>> begin_operations(const std::vector<LocalNode>& nodes,
                                                              std::string_view verb) {
@@ -216,6 +224,7 @@ Result<std::vector<NodeEncryption>> encryption_on(const EncryptionRequest& reque
     const auto lock = TRY(lock_keys(both.front().folder));
     const auto stopped = TRY(lock_stopped(both));
     TRY(begin_encryption(both.front(), request.plan));
+    audit_encryption("encryption on", both.front(), notify);
     TRY(encrypt_all(both, on_progress));
   }
   for (node::PendingOperation& operation : operations) TRY(operation.finish());
@@ -239,6 +248,7 @@ Result<std::vector<NodeEncryption>> encryption_rotate(const EncryptionRequest& r
     const auto both = TRY(with_standby(home));
     const auto stopped = TRY(lock_stopped(both));
     TRY(node::write_next_key(home.config, request.plan.value_or(encryption::EncryptionPlan())));
+    audit_encryption("encryption rotate", home, notify);
     TRY(encrypt_all(both, on_progress));
     all.insert(all.end(), both.begin(), both.end());
   }

@@ -11,6 +11,7 @@
 #include "admin/storage/backup_files.hpp"
 #include "admin/storage/backup_rotation.hpp"
 #include "admin/storage/node_encryption.hpp"
+#include "admin/storage/storage_audit.hpp"
 #include "node/folder/recovery/backup_series.hpp"
 #include "protocol/genesis.hpp"
 #include "server/console/database.hpp"
@@ -237,6 +238,20 @@ TEST_F(WholeBackup, ALostGroupKeepsItsLastBackupWhileTheOthersAreBackedUp) {
   EXPECT_TRUE(fs::exists(last));
   EXPECT_PRED_FORMAT2(IsSubstring, "group trade was not backed up", warnings_);
   EXPECT_PRED_FORMAT2(IsSubstring, "blocks of trade that the node lacks", warnings_);
+}
+
+TEST_F(WholeBackup, TheAuditLogRecordsBackupsRestoresKeyExportsAndEncryption) {
+  save();
+  fs::remove_all(at("node0/groups/group0/data"));
+  restore(true).value();
+  audit_file_export("account export", at("node0/groups/group0/node.key"), at("copy.pem"), notify_);
+  chain_.write("password", "correct horse battery\n");
+  encryption_on({.folder = at("node0"), .plan = {{{.password_file = at("password")}}}}, notify_).value();
+  encryption_rotate({.folder = at("node0")}, notify_).value();
+  const std::string records = chain_.read("node0/audit/" + auth::audit_file_name(1));
+  for (const char* action : {"backup --with-keys", "restore", "account export", "encryption on", "encryption rotate"})
+    EXPECT_PRED_FORMAT2(IsSubstring, fmt::format(R"("action":"{}")", action), records);
+  EXPECT_PRED_FORMAT2(IsSubstring, "group0 through block 0 --accept old-credentials", records);
 }
 
 class WholeSiteBackup : public WholeBackup {

@@ -2,6 +2,7 @@
 // Copyright the Hanse authors
 #include <fmt/ranges.h>
 
+#include "admin/storage/storage_audit.hpp"
 #include "base/hex.hpp"
 #include "cli/command.hpp"
 #include "client/key_tools/derivation.hpp"
@@ -74,17 +75,22 @@ Result<Answer> account_list(const AccountOptions& options) {
 
 Result<Answer> account_import(const AccountOptions& options) {
   const KeyPair key = TRY(key_tools::read_key(options.input_file, options.suite(), options.password_file));
-  return render_with(render_account, client::store_account(options.folder, key));
+  const auto account = TRY(client::store_account(options.folder, key));
+  admin::audit_file_export("account import", options.input_file, options.folder, print_notice);
+  return render_account(account);
 }
 
 Result<Answer> account_export(const AccountOptions& options) {
   const KeyPair key = TRY(client::find_account(options.folder, options.name, options.suite()));
-  return render_with(render_account, key_tools::write_key(options.output_file, key, options.password_file));
+  const auto account = TRY(key_tools::write_key(options.output_file, key, options.password_file));
+  admin::audit_file_export("account export", options.name, options.output_file, print_notice);
+  return render_account(account);
 }
 
 Result<Answer> account_convert(const AccountOptions& options) {
   const KeyPair key = TRY(key_tools::read_key(options.input_file, options.suite(), options.password_file));
   const auto account = TRY(key_tools::write_key(options.output_file, key, options.new_password_file));
+  admin::audit_file_export("account convert", options.input_file, options.output_file, print_notice);
   if (key_tools::is_written_unencrypted(options.output_file, options.new_password_file))
     print_notice(fmt::format("warning: {} is not encrypted; to encrypt a PEM file, use --new-password-file",
                              options.output_file));
@@ -120,6 +126,7 @@ Result<Answer> account_derive(const AccountOptions& options) {
 Result<Answer> account_split(const AccountOptions& options) {
   const KeyPair key = TRY(client::find_account(options.folder, options.name, options.suite()));
   const auto files = TRY(key_tools::split_key(key, options.split));
+  admin::audit_file_export("account split", options.name, files.front(), print_notice);
   const Address address = address_of(key.suite, key.public_key);
   JsonWriter json;
   json.begin_object().key("address").hex(address).key("threshold").number(std::uint64_t{options.split.threshold});

@@ -5,6 +5,7 @@
 #include <filesystem>
 
 #include "admin/storage/node_encryption.hpp"
+#include "admin/storage/storage_audit.hpp"
 #include "base/hex.hpp"
 #include "cli/progress/progress_bar.hpp"
 #include "codec/json_writer.hpp"
@@ -65,6 +66,7 @@ Result<Answer> run_encryption_rotate(const EncryptionRequest& options, Format fo
 
 Result<Answer> encryption_decrypt(const EncryptionRequest& options) {
   TRY(decrypt_file(options.file, options.to));
+  audit_file_export("encryption decrypt", options.file, options.to, print_notice);
   return Answer{options.to + " is not encrypted: keep it off the node's disk",
                 JsonWriter().begin_object().key("file").text(options.to).end_object().take()};
 }
