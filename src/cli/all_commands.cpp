@@ -42,6 +42,7 @@ void add_all_commands(Commands& commands) {
   add_org(commands);
   add_proposal(commands);
   add_certificate(commands);
+  add_revocation(commands);
   add_client(commands);
   add_committee(commands, node);
   add_shell(commands);

@@ -93,6 +93,7 @@ void add_group_usage(Commands& commands, Command& group);
 void add_account(Commands& commands);
 void add_key(Commands& commands);
 void add_certificate(Commands& commands);
+void add_revocation(Commands& commands);
 void add_client(Commands& commands);
 void add_client_policy(Commands& commands, Command& client);  // init, add, rotate, revoke, list, explain, reload
 void add_contract(Commands& commands);

@@ -39,6 +39,7 @@ async function lists(chain) {
     await peers(2, 2, 2, 0);
     await decidesATransfer(chain, 0);
     for (let i = 0; i < 3; i++) setLists(chain, i, {});
+    if (change.deny) chain.run('revocation', 'lift', chain.dir, `node:${change.deny}`);
     await peers(3, 3, 3, 3);
     await chain.agree();
     console.log(`a node that is ${what} while its sessions are open: cut off within seconds, back when the list is`);

@@ -106,7 +106,7 @@ async function revocation(site) {
   chain.run('chain', 'stop', site.standby);
   renameSync(site.standby, away);
   try {
-    chain.run('certificate', 'revoke', chain.dir, 'first');
+    expectOutput(1, /HAS NOT CONFIRMED/, 'certificate', 'revoke', chain.dir, 'first');
     chain.run('chain', 'start', away);
     await inSync(standby);
     process.kill(pidOf(primary), 'SIGKILL');

@@ -96,15 +96,17 @@ TEST(GatewayReload, ARevokedNodeLosesItsSessionAndGetsNoOther) {
   EXPECT_EQ(two.a.gateway->stats().refused["certificate"], 0u);
 }
 
-TEST(GatewayReload, AFileThatIsWrongChangesNothing) {
+TEST(GatewayReload, AFileThatIsWrongChangesNothingButTheRevocations) {
   Connected two;
-  two.shared.revoke("b");
-  two.copy("crl.pem", two.files_of_a);
   two.files_of_a.write("a.key", "no key");
   const auto refused = two.a.gateway->reload_certificates();
   ASSERT_FALSE(refused);
   EXPECT_NE(refused.error().text.find("a.key is not PEM"), std::string::npos) << refused.error().text;
   EXPECT_TRUE(two.talk("the old ones are in force"));
+  two.shared.revoke("b");
+  two.copy("crl.pem", two.files_of_a);
+  ASSERT_FALSE(two.a.gateway->reload_certificates());
+  EXPECT_TRUE(two.b.wait_for_log("the certificate of CN=b is revoked")) << two.b.log_text();
 }
 
 }  // namespace

@@ -2,6 +2,7 @@
 // Copyright the Hanse authors
 // Reloads the certificates of a running gateway.
 #include "access/gateway/roster.hpp"
+#include "net/tls/tls_reload.hpp"
 
 namespace hanse::gateway {
 
@@ -20,8 +21,10 @@ Result<std::shared_ptr<const net::TlsContext>> read_next_tls(const GatewayConfig
 }
 
 Result<void> Roster::reload_certificates() {
-  set_tls(TRY(read_next_tls(local_.config, *local_.tls())));
-  return {};
+  std::shared_ptr<const net::TlsContext> tls = local_.tls();
+  auto reloaded = net::reload_tls(tls, read_next_tls(local_.config, *tls), net::TlsPeers::nodes);
+  set_tls(tls);
+  return reloaded;
 }
 
 // The context is replaced first, so a session that starts concurrently is checked either here or when it starts.

@@ -13,6 +13,7 @@
 #include "access/rpc/web3/wallet_routes.hpp"
 #include "base/cores.hpp"
 #include "net/rate_limit.hpp"
+#include "net/tls/tls_reload.hpp"
 
 namespace hanse::rpc {
 namespace {
@@ -209,6 +210,7 @@ struct Server::Parts {
   std::unique_ptr<net::HttpServer> web3, native, wasm, console;      // end before the threads do
   const std::shared_ptr<PortGuard> guard;
   bool has_web3_tls = false;
+  std::shared_ptr<const net::TlsContext> own_tls;  // From `config`. Second owners: the native ports.
 };
 
 Server::Server(std::unique_ptr<Parts> parts) : parts_(std::move(parts)) {}
@@ -257,6 +259,7 @@ Result<std::unique_ptr<Server>> Server::start(RpcConfig config, std::vector<Grou
     if (!port) continue;
     net::HttpServerConfig http = jsonrpc_port_config(config, log);
     TRY(set_up_native(config, http));
+    parts->own_tls = http.tls;
     const NativeFacade facade = native_facade(config, groups, amop, metrics, log, neighbours, is_wasm);
     parts->directories.push_back(facade.groups);
     http.upgrade_check =
@@ -298,9 +301,9 @@ void Server::add_web3_path(const GroupEndpoint& group) {
 }
 
 Result<void> Server::reload_certificates() {
-  const auto tls = TRY(read_tls(parts_->config));
-  if (tls) set_tls(tls);
-  return {};
+  auto reloaded = net::reload_tls(parts_->own_tls, read_tls(parts_->config), net::TlsPeers::clients);
+  if (parts_->own_tls) set_tls(parts_->own_tls);
+  return reloaded;
 }
 
 void Server::set_tls(const std::shared_ptr<const net::TlsContext>& tls) {

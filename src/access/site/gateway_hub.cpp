@@ -3,6 +3,7 @@
 #include "access/site/gateway_hub.hpp"
 
 #include "access/gateway/admission.hpp"
+#include "net/tls/tls_reload.hpp"
 
 namespace hanse::site {
 namespace {
@@ -298,13 +299,13 @@ Result<void> GatewayHub::set_lists(const std::vector<std::string>& allow, const 
 
 Result<void> GatewayHub::reload_certificates() {
   std::unique_lock lock(mutex_);
-  const auto [files, present] = std::pair(config_, tls_);
+  auto [files, tls] = std::pair(config_, tls_);
   lock.unlock();
-  auto next = TRY(gateway::read_next_tls(files, *present));
+  auto reloaded = net::reload_tls(tls, gateway::read_next_tls(files, *tls), net::TlsPeers::nodes);
   lock.lock();
-  tls_ = std::move(next);
+  tls_ = std::move(tls);
   for (const auto& [id, gateway] : gateways_) assign(*gateway.channel);
-  return {};
+  return reloaded;
 }
 
 std::size_t GatewayHub::gateway_count() const {

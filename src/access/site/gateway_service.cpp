@@ -24,7 +24,7 @@ class RelayEnd final : public Endpoint {
 class GatewayService final : public Service {
  public:
   GatewayService(const ServiceConfig& config, Log log)
-      : config_(config), log_(std::move(log)), relays_(config.nodes.size()) {}
+      : config_(config), log_(std::move(log)), trust_(config.nodes.size()), relays_(config.nodes.size()) {}
   ~GatewayService() override {
     links_.stop();
     log_.info("stopped");
@@ -37,10 +37,15 @@ class GatewayService final : public Service {
     const auto on_open = [this](std::size_t node, NodeDialer& dialer, const Peer& peer) {
       relays_[node] = std::make_unique<Relay>(net::HostPort{config_.p2p_host, config_.p2p_ports[node]}, peer, dialer,
                                               metrics_, relays_.size() > 1, log_);
+      relays_[node]->on_tls = [this, node](const net::TlsContext& tls) { set_trust(node, trust_of(tls)); };
       return std::make_unique<RelayEnd>(*relays_[node]);
     };
     const std::size_t threads = std::clamp<std::size_t>(core_count() / 4, 1, 8);
-    TRY(links_.open(config_, threads, metrics_, log_, {on_open, [this](std::size_t node) { relays_[node].reset(); }}));
+    const auto on_close = [this](std::size_t node) {
+      relays_[node].reset();
+      set_trust(node, {});
+    };
+    TRY(links_.open(config_, threads, metrics_, log_, {on_open, on_close}));
     TRY(console_.open(config_.rpc, metrics_, [this] { return links_.problems(port::Severity::not_ready); }));
     links_.start();
     return {};
@@ -52,10 +57,22 @@ class GatewayService final : public Service {
     else log_.error("cannot reload certificates; keeping the current ones: {}", taken.error().text);
   }
 
+  std::vector<PortTrust> trust() override {
+    const std::lock_guard lock(mutex_);
+    return trust_;
+  }
+
  private:
+  void set_trust(std::size_t node, PortTrust trust) {
+    const std::lock_guard lock(mutex_);
+    trust_[node] = std::move(trust);
+  }
+
   const ServiceConfig config_;
   const Log log_;
   Registry metrics_;
+  std::mutex mutex_;                            // Guards the next member.
+  std::vector<PortTrust> trust_;                // By node. It is empty while the port is closed.
   std::vector<std::unique_ptr<Relay>> relays_;  // by node; null: it has no link
   NodeLinks links_;
   rpc::MonitoringPort console_;

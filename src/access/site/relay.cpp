@@ -49,8 +49,9 @@ Result<void> Relay::assign(Assignment assignment) {
   const std::vector<AssignedGroup> before = std::exchange(groups_, assignment.groups);
   lock.unlock();
   gateway::Gateway* running = started();
+  if (running) running->set_tls(tls);
+  if (on_tls) on_tls(*tls);
   if (!running) return start(std::move(assignment), std::move(tls));
-  running->set_tls(tls);
   TRY(running->set_lists(assignment.allow, assignment.deny));
   return follow_groups(*running, before, assignment);
 }

@@ -28,6 +28,8 @@ class Relay {
   void handle(const ProcessMessage& message);
   void report();  // Sends the node a report if anything has changed.
 
+  std::function<void(const net::TlsContext&)> on_tls;  // If set, it is called once a context is in force.
+
  private:
   Result<void> assign(Assignment assignment);  // on the control loop
   Result<void> start(Assignment assignment, std::shared_ptr<const net::TlsContext> tls);

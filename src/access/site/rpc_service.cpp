@@ -6,6 +6,7 @@
 #include "access/site/node_links.hpp"
 #include "access/site/remote_broker.hpp"
 #include "access/site/service_access.hpp"
+#include "net/tls/tls_reload.hpp"
 
 namespace hanse::site {
 namespace {
@@ -52,6 +53,7 @@ class RpcService final : public Service {
       return std::make_unique<NodeEnd>(*this, node, dialer, peer);
     };
     TRY(access_.load_own());
+    own_tls_ = TRY(rpc::read_tls(config_.rpc));
     TRY(links_.open(config_, 1, metrics_, log_, {on_open}));
     links_.start();  // Link before listening, so that the first client can be served.
     const std::lock_guard lock(server_mutex_);
@@ -74,14 +76,24 @@ class RpcService final : public Service {
 
   void reload() override {
     log_.flush();
-    auto taken = links_.reload_certificates(config_);
-    if (taken) taken = server_->reload_certificates();
-    if (taken) log_.info("reloaded certificates");
-    else log_.error("cannot reload certificates; keeping the current ones: {}", taken.error().text);
+    const auto linked = links_.reload_certificates(config_);
     const std::lock_guard lock(server_mutex_);
+    const auto served = net::reload_tls(own_tls_, rpc::read_tls(config_.rpc), net::TlsPeers::clients);
+    if (own_tls_) server_->set_tls(own_tls_);
+    if (const auto& taken = linked ? served : linked) log_.info("reloaded certificates");
+    else log_.error("cannot reload certificates; keeping the current ones: {}", taken.error().text);
     if (const auto loaded = access_.load_own(); !loaded)
       log_.error("cannot reload the access settings; keeping the current ones: {}", loaded.error().text);
     access_.apply_tls(*server_);
+  }
+
+  std::vector<PortTrust> trust() override {
+    const std::lock_guard lock(server_mutex_);
+    const auto native = config_.rpc.ca_file.empty() && !client_tls_.empty() ? client_tls_.begin()->second : own_tls_;
+    std::vector<PortTrust> ports;
+    for (const auto& tls : {native, access_.web3_tls()})
+      if (tls) ports.push_back(trust_of(*tls));
+    return ports;
   }
 
   void add_groups(const ServiceConfig& config) override {
@@ -239,6 +251,7 @@ class RpcService final : public Service {
   std::mutex server_mutex_;    // Guards the next two members and the server's start.
   std::vector<Group> groups_;  // In the balancer's order.
   std::map<std::size_t, std::shared_ptr<const net::TlsContext>> client_tls_;  // by node; second owner: the server
+  std::shared_ptr<const net::TlsContext> own_tls_;  // From [rpc] ca, if it is set. Second owner: the server.
   std::unique_ptr<rpc::Server> server_;
 };
 

@@ -5,8 +5,16 @@
 #pragma once
 
 #include "access/site/config.hpp"
+#include "net/tls/tls.hpp"
 
 namespace hanse::site {
+
+// The CAs and the revocation lists that a port has in force, as PEM.
+using PortTrust = std::pair<std::string, std::string>;
+
+inline PortTrust trust_of(const net::TlsContext& tls) {
+  return {tls.files().authorities.text, tls.files().revocation_lists.text};
+}
 
 class Service {
  public:
@@ -15,10 +23,12 @@ class Service {
   static Result<std::unique_ptr<Service>> start(const ServiceConfig& config);
   virtual ~Service() = default;  // An RPC service first completes the requests that it has accepted.
 
-  // Reloads the TLS files, and reopens the log file if it was rotated. An error is logged and changes nothing.
+  // Reloads the TLS files, and reopens the log file if it was rotated. An error is logged, and then only
+  // new revocation lists apply.
   virtual void reload() = 0;
   // Makes an RPC service serve the groups in `config` in addition to its current ones.
   virtual void add_groups(const ServiceConfig& /*config*/) {}
+  virtual std::vector<PortTrust> trust() { return {}; }  // Of its ports for clients or peers. Thread-safe.
 };
 
 }  // namespace hanse::site

@@ -3,6 +3,7 @@
 #include "access/site/service_access.hpp"
 
 #include "access/rpc/access_config.hpp"
+#include "net/tls/tls_reload.hpp"
 
 namespace hanse::site {
 
@@ -13,7 +14,7 @@ ServiceAccess::ServiceAccess(const ServiceConfig& config, Registry& metrics, con
 
 Result<void> ServiceAccess::load_own() {
   auto loaded = rpc::load_policy(gate_, config_);
-  own_tls_ = TRY(rpc::read_web3_tls(config_));
+  TRY(net::reload_tls(own_tls_, rpc::read_web3_tls(config_), net::TlsPeers::clients));
   return loaded;
 }
 
@@ -60,11 +61,15 @@ std::optional<net::Plain> ServiceAccess::web3_plain_with(const ClientAccess& nod
   return own_tls_ ? config_.web3_plain : std::max(config_.web3_plain, node.web3_plain);
 }
 
+std::shared_ptr<const net::TlsContext> ServiceAccess::web3_tls() const {
+  const FromNode* const with_tls = own_tls_ ? nullptr : first_with(&ClientAccess::has_web3_tls);
+  return with_tls ? with_tls->web3_tls : own_tls_;
+}
+
 void ServiceAccess::apply_tls(rpc::Server& server) const {
   const FromNode* const with_tls = own_tls_ ? nullptr : first_with(&ClientAccess::has_web3_tls);
   const FromNode* const source = with_tls ? with_tls : first_with(nullptr);
-  server.set_web3_tls(with_tls ? with_tls->web3_tls : own_tls_,
-                      source ? web3_plain_with(source->access) : config_.web3_plain);
+  server.set_web3_tls(web3_tls(), source ? web3_plain_with(source->access) : config_.web3_plain);
 }
 
 }  // namespace hanse::site

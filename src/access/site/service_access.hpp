@@ -24,6 +24,7 @@ class ServiceAccess {
   Result<void> set_node(std::size_t node, ClientAccess access);
   void lose_node(std::size_t node);
   void apply_tls(rpc::Server& server) const;
+  std::shared_ptr<const net::TlsContext> web3_tls() const;  // Returns null if the port has no TLS.
 
  private:
   struct FromNode {

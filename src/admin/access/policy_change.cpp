@@ -12,6 +12,7 @@
 #include "admin/access/policy_status.hpp"
 #include "admin/layout/chain_files.hpp"
 #include "admin/layout/deployment_directory.hpp"
+#include "admin/layout/standby_files.hpp"
 #include "admin/pki/command_audit.hpp"
 #include "admin/pki/pki_change.hpp"
 #include "admin/pki/reload.hpp"
@@ -61,6 +62,7 @@ struct PolicyEnforcer {
 struct PolicyRollout {
   std::map<std::string, PolicyEnforcer> enforcers;               // by directory
   std::vector<std::pair<LocalProcess, std::int64_t>> signalled;  // With the version of their settings before that.
+  bool is_revocation = false;
   bool has_gaps = false;  // A process did not get the policy, or cannot confirm it.
 };
 
@@ -72,20 +74,26 @@ void expect_policy(const LocalProcess& process, std::uint64_t fingerprint, bool 
       .first->second.fingerprints.insert(fingerprint);
 }
 
-// A node applies only the revocations of an invalid file.
-std::uint64_t expected_fingerprint(const PolicyHolder& holder, const std::optional<node::RunningSettings>& running) {
+// A node applies only the revocations of an invalid file, which is all that a command that revokes needs.
+std::uint64_t expected_fingerprint(const PolicyHolder& holder, const std::optional<node::RunningSettings>& running,
+                                   bool is_revocation) {
   const std::string& path = holder.rpc.access_policy_file;
-  if (const auto loaded = load_policy(path)) return auth::fingerprint(loaded->files);
-  const auto text = read_text_file(path);
-  if (!text || !running || running->policy.path.empty()) return 0;
-  return auth::fingerprint(node::with_revocations(running->policy, *text).value_or(auth::PolicyFiles()));
+  const auto loaded = load_policy(path);
+  const auto record = node::read_revocations(holder.process.folder);
+  if (!record) return 0;
+  const bool can_fall_back = is_revocation && running && !running->policy.path.empty();
+  if (loaded && (!can_fall_back || node::undone_revocations(loaded->policy, *record).empty()))
+    return auth::fingerprint(loaded->files);
+  if (!can_fall_back) return 0;
+  const auto next = node::with_revocations(running->policy, loaded ? "" : read_text_file(path).value_or(""), *record);
+  return auth::fingerprint(next.value_or(auth::PolicyFiles()));
 }
 
 void signal_policy_holder(const PolicyHolder& holder, bool has_effect, PolicyRollout& rollout,
                           CertificateReport& report) {
   const std::string& folder = holder.process.folder;
   const auto running = running_settings(holder.process);
-  const std::uint64_t fingerprint = expected_fingerprint(holder, running);
+  const std::uint64_t fingerprint = expected_fingerprint(holder, running, rollout.is_revocation);
   const auto node = load_node(folder);
   if (node) sync_standby(folder, report);
   const std::size_t told_count = report.told.size();
@@ -192,13 +200,25 @@ Result<auth::Policy> PolicyPlan::edit(const PolicyHolder& holder, const LoadedPo
   auto text = TRY(node::edit_config(current.saved, path, edits));
   auto next = TRY(load_policy(path, std::move(text)));
   TRY(write(holder, current.saved, std::move(next.saved), std::move(summary)));
-  // A deployment directory has a history of its own.
-  if (const std::string& folder = holder.process.folder; node::path_exists(folder + "/config.ini")) {
-    auto record = TRY(node::next_revoked_clients(folder, current.policy, next.policy));
-    const std::string file = node::revoked_clients_file(folder);
-    if (!record.empty() || node::path_exists(file)) files.push_back({file, std::move(record), kPublicMode, true});
-  }
+  TRY(record(holder, current.policy, next.policy));
   return std::move(next.policy);
+}
+
+Result<void> PolicyPlan::record(const PolicyHolder& holder, const auth::Policy& before, const auth::Policy& after) {
+  const std::string& folder = holder.process.folder;
+  if (!node::path_exists(folder + "/config.ini")) return {};  // Each process records the policy when it gets it.
+  node::Revocations next = TRY(merged_revocations(folder));
+  node::RevocationNames granted;
+  std::ranges::set_difference(node::undone_revocations(after, next), node::undone_revocations(before, next),
+                              std::inserter(granted, granted.end()));
+  next.lift(granted, after);
+  next.revoke(node::withdrawn_credentials(before, after));
+  next.revoke(node::revoked_by_policy(after));
+  if (const auto checked = node::check_keeps_revocations(after, holder.rpc.access_policy_file, next); !checked)
+    warnings.push_back(checked.error().text +
+                       ". Until then, a running node applies only revocations, and cannot restart");
+  std::ranges::move(TRY(record_writes(folder, next)), std::back_inserter(files));
+  return {};
 }
 
 Result<void> PolicyPlan::write(const PolicyHolder& holder, std::string original, std::string text,
@@ -221,7 +241,6 @@ Result<PolicyReport> run_policy_change(const PolicyCommand& command, const Polic
   const std::string action = "client " + command.verb;
   const std::string operation = command.client.empty() ? action : action + " " + command.client;
   auto journal = TRY(node::ChangeJournal::open(base, "clients"));
-  if (is_deployment) TRY(remember_deployment_policy(command.folder));
   PolicyPlan plan;
   if (const auto& interrupted = journal.pending()) {
     plan.is_resumed = interrupted->operation == operation;
@@ -242,10 +261,11 @@ Result<PolicyReport> run_policy_change(const PolicyCommand& command, const Polic
   for (const auto& [folder, summary] : plan.summaries)
     audit_command(folder, {.action = action, .target = command.client, .detail = summary}, report.steps);
   PolicyRollout rollout;
+  rollout.is_revocation = is_revocation;
   for (const PolicyHolder& holder : holders)
     if (is_deployment)
       report.steps.next.push_back("the policy is NOT IN FORCE until you run: hanse deploy apply " + command.folder);
-    else if (holder.has_policy() || !holder.rpc.web3_cert_file.empty())
+    else if (holder.has_policy() || !holder.rpc.web3_cert_file.empty() || command.verb == "lift")
       signal_policy_holder(holder, !plan.ineffective.contains(holder.process.folder), rollout, report.steps);
   wait_for_policies(rollout, command.folder, report);
   if (is_revocation && rollout.has_gaps) report.is_complete = false;

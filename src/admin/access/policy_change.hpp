@@ -35,6 +35,8 @@ struct PolicyPlan {
   // Plans the edits, and returns the policy that results. Errors: those of load_policy().
   Result<auth::Policy> edit(const PolicyHolder& holder, const LoadedPolicy& current,
                             const std::vector<node::ConfigEdit>& edits, std::string summary);
+  // Plans the holder's record of revocations for an edit of its policy. What the edit itself admits again is lifted.
+  Result<void> record(const PolicyHolder& holder, const auth::Policy& before, const auth::Policy& after);
   // Plans a file's text without validating it.
   Result<void> write(const PolicyHolder& holder, std::string original, std::string text, std::string summary);
 };

@@ -17,6 +17,7 @@
 #include "node/folder/config_edit.hpp"
 #include "node/folder/damaged_policy.hpp"
 #include "node/folder/paths.hpp"
+#include "node/folder/revocation_record.hpp"
 #include "os/files.hpp"
 
 namespace hanse::admin {
@@ -30,30 +31,14 @@ constexpr TimeMs kSecondMs = 1'000, kKeyDayMs = 86'400'000;
 using HolderEditor =
     std::function<Result<std::string>(const auth::Policy& policy, std::vector<node::ConfigEdit>& edits)>;
 
-// Returns the clients' keys from a policy that has an error. It has no roles, and serves only to plan a revocation.
-auth::Policy readable_clients(std::string_view text) {
-  constexpr std::string_view kPrefix = "client ";
-  auth::Policy policy;
-  for (const auto& [place, value] : node::readable_values(text)) {
-    if (place == std::pair<std::string, std::string>("access", "mode"))
-      policy.only_logs = in_lower_case(value) == "log";
-    if (!place.first.starts_with(kPrefix)) continue;
-    auth::ClientEntry& client = policy.clients[place.first.substr(kPrefix.size())];
-    for (const std::string& item : parse_list(value).value_or(std::vector<std::string>())) {
-      if (place.second == "certificates") client.certificates.push_back(item);
-      if (const auto key = auth::parse_key_entry(item); key && place.second == "keys") client.keys.push_back(*key);
-    }
-  }
-  return policy;
-}
-
 // Checks that the node will find the revocation in the damaged text. Returns the summary, as `editor` does.
 Result<std::string> edit_damaged_policy(const PolicyHolder& holder, const Error& damage, const HolderEditor& editor,
                                         PolicyPlan& plan) {
   const std::string& path = holder.rpc.access_policy_file;
   auto saved = TRY(read_small_file(path));
   std::vector<node::ConfigEdit> edits;
-  auto summary = TRY(editor(readable_clients(TRY(decode_text(saved, path))), edits));
+  const auth::Policy before = node::readable_policy(TRY(decode_text(saved, path)));
+  auto summary = TRY(editor(before, edits));
   if (edits.size() != 1) return std::unexpected(damage);  // The error may be hiding the client or its key.
   node::ConfigEdit& edit = edits.front();
   edit.value = edit.value.value_or("");  // A missing line removes no key.
@@ -65,6 +50,7 @@ Result<std::string> edit_damaged_policy(const PolicyHolder& holder, const Error&
       fmt::format("{}. A running node applies only the revocation, and cannot restart until you "
                   "correct the file",
                   damage.text));
+  TRY(plan.record(holder, before, node::readable_policy(TRY(decode_text(text, path)))));
   TRY(plan.write(holder, std::move(saved), std::move(text), summary));
   return summary;
 }
@@ -75,6 +61,7 @@ Result<std::string> edit_policy(const PolicyHolder& holder, const HolderEditor& 
   auto current = load_policy(holder.rpc.access_policy_file);
   if (!current && is_revocation) return edit_damaged_policy(holder, current.error(), editor, plan);
   if (!current) return pass(current);
+  if (!is_revocation) TRY(node::check_policy_keeps_revocations(current->files.path, holder.process.folder));
   std::vector<node::ConfigEdit> edits;
   auto summary = editor(current->policy, edits);
   if (!summary && summary.error().code == Code::not_found)
@@ -95,9 +82,11 @@ void warn_if_still_served(const PolicyHolders& holders, PolicyPlan& plan) {
     if (holder.config_error) plan.warnings.push_back(holder.config_error->text);
     if (!holder.has_policy()) plan.is_complete = false;
     const auto running = running_settings(holder.process);
-    const bool keeps_mode = running && !load_policy(holder.rpc.access_policy_file);
+    const bool keeps_mode =
+        running && (!load_policy(holder.rpc.access_policy_file) ||
+                    !node::check_policy_keeps_revocations(holder.rpc.access_policy_file, holder.process.folder));
     const auto text = keeps_mode ? running->policy.text : read_text_file(holder.rpc.access_policy_file).value_or("");
-    if (!readable_clients(text).only_logs) continue;
+    if (!node::readable_policy(text).only_logs) continue;
     logging.push_back(label_of(holder.process));
     plan.ineffective.insert(holder.process.folder);
   }

@@ -7,11 +7,13 @@
 #include "access/auth/policy/api_key.hpp"
 #include "access/auth/policy/decision.hpp"
 #include "access/rpc/facades.hpp"
+#include "admin/access/revocation_commands.hpp"
 #include "base/hex.hpp"
 #include "base/lower_case.hpp"
 #include "base/name_list.hpp"
 #include "base/nearest_word.hpp"
 #include "base/text_encoding.hpp"
+#include "node/folder/revocation_record.hpp"
 
 namespace hanse::admin {
 namespace {
@@ -90,7 +92,11 @@ Result<void> add_to_listing(const PolicyHolder& holder, PolicyListing& listing, 
     gaps.open.push_back(label);
     return {};
   }
-  auth::Policy policy = TRY(auth::parse_policy(files));
+  const node::Revocations record = TRY(node::read_revocations(holder.process.folder));
+  if (const auto checked = node::check_policy_keeps_revocations(holder.rpc.access_policy_file, record); !checked)
+    listing.warnings.push_back(checked.error().text);
+  auth::Policy policy = TRY(auth::parse_policy(is_published ? files : TRY(node::with_revocations(files, record))));
+  mark_revoked_certificates(holder.process.folder, record, policy);
   for (std::string& warning : find_ungrouped_contracts(policy, holder.groups))
     if (std::ranges::count(listing.warnings, warning) == 0) listing.warnings.push_back(std::move(warning));
   add_shared_policy(listing.policies, holder, files, std::move(policy));

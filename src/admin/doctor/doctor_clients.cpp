@@ -159,13 +159,18 @@ void look_at_agreement(const LocalProcess& process, const rpc::RpcConfig& own, c
 
 // Returns false if the policy must not be reloaded as it is.
 bool look_at_lost_protection(const node::NodeConfig& config, Findings& out) {
-  const auto clients = node::check_clients_stay_revoked(config);
-  for (const Result<void>& checked : {clients, node::check_certificates_stay_revoked(config)})
-    if (!checked)
-      out.push_back({.stops = true,
-                     .subject = "clients",
-                     .text = checked.error().text,
-                     .fix = "restore the revocation or lift it; until then, the node does not load the file or start"});
+  const auto clients = node::check_policy_keeps_revocations(config.rpc.access_policy_file, config.folder);
+  if (!clients)
+    out.push_back({.stops = true,
+                   .subject = "clients",
+                   .text = clients.error().text,
+                   .fix = "restore the revocation or lift it; until then, the node does not load the file or start"});
+  const auto record = node::read_revocations(config.folder).value_or(node::Revocations());
+  const std::vector<std::string> denied = node::with_revoked_nodes(config.gateway.deny, record);
+  for (const std::string& id : std::span(denied).subspan(config.gateway.deny.size()))
+    out.push_back(
+        client_warning(fmt::format("node {:.16}… stays denied, although [p2p] deny does not list it", id),
+                       fmt::format("list it again, or: hanse revocation lift {} node:{}", config.folder, id)));
   const std::string unused = config.folder + "/conf/access.ini";
   if (config.rpc.access_policy_file.empty() && node::path_exists(unused))
     out.push_back(client_warning(fmt::format("{} is not used, because [rpc] access_policy is empty or unset", unused),

@@ -31,28 +31,46 @@ TEST(OldCopyOfACa, ContinuesTheListThatTheNodesHave) {
 
 TEST(OldCopyOfConf, DoesNotUndoTheRevocationOfACertificate) {
   const TestAccessChain chain;
-  const auto check = [&] { return error_text_of(node::check_certificates_stay_revoked(chain.config("node0"))); };
   revoke_certificates({.folder = chain.at(), .who = {"sdk"}}).value();
   const std::string earlier = chain.read("node0/conf/crl.pem");
   revoke_certificates({.folder = chain.at(), .who = {"node1"}}).value();
-  EXPECT_EQ(check(), "");
+  const std::string current = chain.read("node0/conf/crl.pem");
   chain.write("node0/conf/crl.pem", earlier);
-  EXPECT_PRED_FORMAT2(IsSubstring, "lacks the revoked certificate", check());
-  install_certificate_file({.folder = chain.at("node0"), .file = chain.at("node0/revoked.crl")}).value();
-  EXPECT_EQ(check(), "");
+  node::Revocations record;
+  EXPECT_EQ(error_text_of(node::load_revocations(node::revocation_scope(chain.config("node0")), record, Log())), "");
+  EXPECT_EQ(chain.read("node0/conf/crl.pem"), current);
+}
+
+TEST(OldCopyOfConf, DoesNotTrustADistrustedCaUntilACommandDoes) {
+  const TestAccessChain chain;
+  const auto trusts_after_load = [&](const std::string& pem) {
+    node::Revocations record;
+    node::load_revocations(node::revocation_scope(chain.config("node0")), record, Log()).value();
+    return chain.read("node0/conf/ca.crt").contains(pem);
+  };
+  const std::string other = x509::create_authority("other-ca", x509::Validity::days(1)).value().certificate;
+  chain.write("other.crt", other);
+  trust_authority({.folder = chain.at(), .file = chain.at("other.crt")}).value();
+  const std::string earlier = chain.read("node0/conf/ca.crt");
+  distrust_authority({.folder = chain.at(), .name = "other-ca"}).value();
+  chain.write("node0/conf/ca.crt", earlier);
+  EXPECT_FALSE(trusts_after_load(other));
+  trust_authority({.folder = chain.at(), .file = chain.at("other.crt")}).value();
+  EXPECT_TRUE(trusts_after_load(other));
 }
 
 TEST(OldCopyOfConf, DoesNotUndoTheRevocationOfAKey) {
   const TestAccessChain chain;
-  const auto check = [&] { return error_text_of(node::check_clients_stay_revoked(chain.config("node0"))); };
+  const auto check = [&] {
+    return error_text_of(node::check_policy_keeps_revocations(chain.at("node0/conf/access.ini"), chain.at("node0")));
+  };
   chain.init();
   chain.add("billing");
   const std::string earlier = chain.read("node0/conf/access.ini");
   revoke_policy_client(chain.request("billing"), kTestNowMs).value();
   EXPECT_EQ(check(), "");
   chain.write("node0/conf/access.ini", earlier);
-  chain.add("other");
-  EXPECT_PRED_FORMAT2(IsSubstring, "of the client billing", check());
+  EXPECT_PRED_FORMAT2(IsSubstring, "admits the revoked client:billing", check());
   revoke_policy_client(chain.request("billing"), kTestNowMs).value();
   EXPECT_EQ(check(), "");
 }
@@ -138,17 +156,13 @@ TEST(IssuingClock, ACertificateThatIsNotValidYetIsNotInstalled) {
   EXPECT_PRED_FORMAT2(IsSubstring, "is not valid before", error_text_of(installed));
 }
 
-TEST(DeploymentDirectory, LeavesANewCaToApplyAndRemembersItsPolicies) {
+TEST(DeploymentDirectory, LeavesANewCaToApply) {
   const TestAccessChain chain;
   for (const char* name : {"node0", "node1"}) std::filesystem::remove_all(chain.at(name));
   chain.write(kDeploymentFile, "");
   for (const char* name : {"", "ca"})
     EXPECT_PRED_FORMAT2(IsSubstring, "hanse deploy apply",
                         rotate_authority({.folder = chain.at(name)}).value().next.at(0));
-  chain.init();
-  const std::string earlier = chain.read(kDeploymentPolicyFile);
-  chain.add("payments");
-  EXPECT_EQ(read_deployment_history(chain.at()).value(), std::vector{policy_history_line(earlier)});
 }
 
 }  // namespace

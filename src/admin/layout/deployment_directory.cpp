@@ -4,9 +4,7 @@
 
 #include <algorithm>
 
-#include "base/hex.hpp"
 #include "base/split.hpp"
-#include "crypto/suite.hpp"
 #include "os/files.hpp"
 
 namespace hanse::admin {
@@ -33,15 +31,6 @@ Result<void> extend_deployment_history(const std::string& directory, const std::
   std::string text;
   for (const std::string& line : history) text += line + '\n';
   return write_small_file(history_file_in(directory), text, kPublicMode);
-}
-
-std::string policy_history_line(std::string_view policy) { return "policy " + to_hex(sha256(as_bytes(policy))); }
-
-Result<void> remember_deployment_policy(const std::string& directory) {
-  const std::string path = directory + "/" + kDeploymentPolicyFile;
-  if (!node::path_exists(path)) return {};
-  const auto text = TRY(read_text_file(path));
-  return extend_deployment_history(directory, {policy_history_line(text)});
 }
 
 }  // namespace hanse::admin

@@ -25,9 +25,4 @@ Result<std::vector<std::string>> read_deployment_history(const std::string& dire
 // Adds the lines that the file does not have yet.
 Result<void> extend_deployment_history(const std::string& directory, const std::vector<std::string>& lines);
 
-// Returns the line which says that the directory has had the access policy with this text.
-std::string policy_history_line(std::string_view policy);
-// Adds that line for the directory's policy, if it has one. Call it before the policy changes.
-Result<void> remember_deployment_policy(const std::string& directory);
-
 }  // namespace hanse::admin

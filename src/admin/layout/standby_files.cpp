@@ -12,6 +12,7 @@
 #include "node/folder/channel_stores.hpp"
 #include "node/folder/encrypted_node.hpp"
 #include "node/folder/group_status.hpp"
+#include "node/folder/revocation_record.hpp"
 #include "os/files.hpp"
 
 namespace hanse::admin {
@@ -55,8 +56,9 @@ Result<node::FileWrites> files_for(const node::NodeConfig& home, const node::Nod
     if (std::string list = net::revocation_file(bundle); !bundle.empty()) copy(list);
   // An invalid policy is not copied, so that the standby can still take over with its last valid one.
   const std::string& policy = home.rpc.access_policy_file;
-  for (const std::string& file : policy_files_inside(policy, home.folder).value_or(std::vector<std::string>()))
-    copies.emplace_back(fs::path(home.folder) / file, fs::path(own.folder) / file);
+  if (check_policy_can_be_copied(home))
+    for (const std::string& file : policy_files_inside(policy, home.folder).value_or(std::vector<std::string>()))
+      copies.emplace_back(fs::path(home.folder) / file, fs::path(own.folder) / file);
   if (const std::string inside = path_inside(policy, home.folder); !inside.empty())
     config.rpc.access_policy_file = fs::path(own.folder) / inside;
   for (std::string* path :
@@ -91,8 +93,25 @@ Result<node::FileWrites> files_for(const node::NodeConfig& home, const node::Nod
 Result<void> check_policy_can_be_copied(const node::NodeConfig& home) {
   if (home.rpc.access_policy_file.empty()) return {};
   const auto loaded = load_policy(home.rpc.access_policy_file);
-  if (loaded) return {};
-  return fail(loaded.error(), "the standby cannot get the node's access policy: {}", loaded.error().text);
+  const auto record = merged_revocations(home.folder);
+  const auto checked = !loaded   ? pass(loaded)
+                       : !record ? pass(record)
+                                 : node::check_keeps_revocations(loaded->policy, loaded->files.path, *record);
+  if (checked) return {};
+  return fail(checked.error(), "the standby cannot get the node's access policy: {}", checked.error().text);
+}
+
+Result<node::Revocations> merged_revocations(const std::string& folder) {
+  node::Revocations record = TRY(node::read_revocations(folder));
+  record.merge(TRY(node::read_revocations(folder + "/" + kStandbyName)));
+  return record;
+}
+
+Result<node::FileWrites> record_writes(const std::string& folder, const node::Revocations& added) {
+  node::FileWrites files;
+  for (const auto& [path, text] : TRY(node::plan_record_merge(folder, added)))
+    files.push_back({path, text, kPublicMode, true});
+  return files;
 }
 
 Result<node::NodeConfig> load_paired_standby(const node::NodeConfig& home) {

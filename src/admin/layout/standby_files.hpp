@@ -4,6 +4,7 @@
 #pragma once
 
 #include "admin/layout/site_folder.hpp"
+#include "node/folder/revocations.hpp"
 #include "node/journal/staged_files.hpp"
 
 namespace hanse::admin {
@@ -13,6 +14,12 @@ namespace hanse::admin {
 Result<node::FileWrites> files_for(const node::NodeConfig& home, const node::NodeConfig& own);
 // Fails if the node has an access policy that is not valid.
 Result<void> check_policy_can_be_copied(const node::NodeConfig& home);
+
+// Returns the record of revocations of a process, merged with its local standby's. Errors: those of read_revocations().
+Result<node::Revocations> merged_revocations(const std::string& folder);
+// Returns the writes that merge `added` into the directory's record. files_for() leaves the record out, because it is
+// never replaced. Errors: as above.
+Result<node::FileWrites> record_writes(const std::string& folder, const node::Revocations& added);
 // Fails if either member has left the pair: a standby that continues alone must keep its own files.
 Result<node::NodeConfig> load_paired_standby(const node::NodeConfig& home);
 

@@ -55,6 +55,7 @@ struct CertificateReport {
   std::vector<std::string> done;  // a sentence each
   std::vector<std::string> told;  // nodes that run and read their files again
   std::vector<std::string> next;
+  std::vector<std::string> unconfirmed = {};  // Processes that may not enforce a revocation. `next` says why.
 
   void tell(const Nodes& nodes);                      // Updates standbys and sends SIGHUP to running nodes.
   void tell_of_own_certificates(const Nodes& nodes);  // Like tell(), and reports the effect on these nodes.

@@ -7,6 +7,7 @@
 #include <map>
 #include <set>
 
+#include "admin/layout/chain_files.hpp"
 #include "admin/layout/client_files.hpp"
 #include "admin/layout/deployment_directory.hpp"
 #include "admin/layout/trust_bundle.hpp"
@@ -291,7 +292,8 @@ Result<void> plan_revoke(const TrustRequest& options, const Nodes& nodes, Certif
   TRY(nodes.empty() ? Result<void>() : put_lists(nodes, lists, change));
   if (is_deployment_directory(options.folder))
     report.next.push_back("the list is NOT IN FORCE until you run: hanse deploy apply " + options.folder);
-  else if (nodes.empty()) report.next.emplace_back("this directory has no nodes, so NO NODE ENFORCES THIS LIST YET");
+  else if (nodes.empty() && !node_folders(options.folder))
+    report.next.emplace_back("this directory has no nodes, so NO NODE ENFORCES THIS LIST YET");
   report.next.push_back(
       fmt::format("on your other machines and at other organisations, run: hanse certificate install DIR {}", file));
   if (!options.who.empty())
@@ -354,7 +356,8 @@ Result<CertificateReport> distrust_authority(const TrustRequest& options) {
                           .operation = "certificate distrust " + options.name,
                           .needs_nodes = client_bundles(options.folder).empty(),
                           .runs_once = true,
-                          .force = options.force};
+                          .force = options.force,
+                          .revokes = true};
   return run_pki_change(command, std::bind_front(plan_distrust, options));
 }
 
@@ -368,7 +371,8 @@ Result<CertificateReport> revoke_certificates(const TrustRequest& options) {
   const PkiChange command{.folder = options.folder,
                           .operation = fmt::format("certificate revoke {}", fmt::join(options.who, " ")),
                           .needs_nodes = false,
-                          .force = options.force};
+                          .force = options.force,
+                          .revokes = true};
   return run_pki_change(command, std::bind_front(plan_revoke, options));
 }
 

@@ -13,6 +13,7 @@
 #include "keys/pem_file.hpp"
 #include "net/tls/tls.hpp"
 #include "node/folder/paths.hpp"
+#include "node/folder/revocation_record.hpp"
 #include "os/files.hpp"
 
 namespace hanse::admin {
@@ -21,6 +22,7 @@ namespace {
 Result<std::vector<CertificateEntry>> certificates_of_node(const node::NodeConfig& node) {
   const std::string& file = node.gateway.cert_file;
   const auto own = TRY(x509::load_own_certificates(file));
+  const node::Revocations record = TRY(node::read_revocations(node.folder));
   std::vector<CertificateEntry> rows;
   for (const x509::Certificate& one : own)
     rows.push_back({node.name, "node", one.name, one.issuer, one.serial, file, one.valid_until_s, one.suite});
@@ -34,8 +36,11 @@ Result<std::vector<CertificateEntry>> certificates_of_node(const node::NodeConfi
     for (const x509::Certificate& one : authorities)
       rows.push_back({node.name, "authority", one.name, one.issuer, one.serial, bundle, one.valid_until_s, one.suite});
     const std::string path = net::revocation_file(bundle);
-    if (!node::path_exists(path)) continue;
-    const auto lists = TRY(x509::load_revocation_lists(path));
+    node::Revocations revoked{.lists = TRY(x509::keep_lists_of(TRY(read_pem_file(bundle)), record.lists))};
+    if (node::path_exists(path)) TRY(x509::load_revocation_lists(path));
+    revoked.merge({.lists = TRY(pem_if_present(path))});
+    if (revoked.lists.empty()) continue;
+    const auto lists = TRY(x509::parse_revocation_lists(revoked.lists));
     for (const x509::RevocationList& one : lists) {
       rows.push_back(
           {node.name, "revoked", fmt::format("{} certificates", one.serials.size()), one.issuer, "", path, one.next_s});
@@ -202,8 +207,8 @@ Result<CertificateReport> issue_node_certificate(const NodeCertificateRequest& o
 Result<CertificateReport> install_certificate_file(const NodeCertificateRequest& options) {
   const auto pem = TRY(read_pem_file(options.file));
   PkiChange command{.folder = options.folder, .operation = "certificate install", .force = options.force};
-  if (pem.contains("BEGIN X509 CRL"))
-    return run_pki_change(command, std::bind_front(plan_install_lists, options.file, pem));
+  command.revokes = pem.contains("BEGIN X509 CRL");
+  if (command.revokes) return run_pki_change(command, std::bind_front(plan_install_lists, options.file, pem));
   TRY(one_node(options.folder));
   command.scope = PkiScope::certificates;
   return run_pki_change(command, std::bind_front(plan_install_certificate, options.file, pem, options.force));

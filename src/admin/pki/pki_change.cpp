@@ -9,9 +9,11 @@
 
 #include "admin/layout/chain_files.hpp"
 #include "admin/layout/site_folder.hpp"
+#include "admin/layout/standby_files.hpp"
 #include "admin/pki/command_audit.hpp"
 #include "admin/pki/reload.hpp"
 #include "admin/pki/trust_quorum.hpp"
+#include "keys/pem_file.hpp"
 #include "node/folder/paths.hpp"
 #include "node/folder/revocation_record.hpp"
 #include "node/journal/change_journal.hpp"
@@ -29,19 +31,82 @@ bool includes_node(const Nodes& nodes, const std::string& folder) {
   return std::ranges::any_of(nodes, [&](const auto& node) { return fs::equivalent(node.folder, folder, ignored); });
 }
 
+struct AffectedNodes {
+  Nodes loaded;
+  std::vector<std::string> folders;      // Of all of them.
+  std::map<std::string, Error> damaged;  // By directory; see PkiChange::revokes.
+};
+
 // An RPC service accepts clients by the files of whichever of its nodes is up, so these nodes must agree.
-Result<Nodes> load_affected_nodes(const PkiChange& command) {
-  const auto folders = node_folders(command.folder);
-  if (!folders) return command.needs_nodes ? Result<Nodes>(pass(folders)) : Nodes();
-  for (const std::string& folder : *folders) TRY(node::recover_journaled_files(folder));
-  auto nodes = nodes_in(command.folder);
-  if (!nodes || command.scope != PkiScope::trust) return nodes;
-  for (const std::string& folder : *folders)
-    for (const LocalProcess& member : nodes_of_site(site_of(folder))) {
-      if (includes_node(*nodes, member.folder)) continue;
-      nodes->push_back(TRY(node::load_node_config(member.folder)));
-    }
+Result<AffectedNodes> load_affected_nodes(const PkiChange& command) {
+  const auto named = node_folders(command.folder);
+  if (!named) return command.needs_nodes ? Result<AffectedNodes>(pass(named)) : AffectedNodes();
+  for (const std::string& folder : *named) TRY(node::recover_journaled_files(folder));
+  std::vector<std::string> folders = *named;
+  if (command.scope == PkiScope::trust)
+    for (const std::string& folder : *named)
+      for (const LocalProcess& member : nodes_of_site(site_of(folder))) folders.push_back(member.folder);
+  AffectedNodes nodes;
+  std::set<fs::path> seen;
+  for (const std::string& folder : folders) {
+    if (std::error_code ignored; !seen.insert(fs::weakly_canonical(folder, ignored)).second) continue;
+    nodes.folders.push_back(folder);
+    auto config = node::load_node_config(folder);
+    if (!config && !command.revokes) return pass(config);
+    const auto usable = !config ? pass(config) : command.revokes ? validate_staged_tls({*config}) : Result<void>();
+    if (usable) nodes.loaded.push_back(std::move(*config));
+    else nodes.damaged.emplace(folder, usable.error());
+  }
+  // Without a node, nothing shows whether a quorum is at risk.
+  if (nodes.loaded.empty() && !nodes.damaged.empty() && (command.needs_nodes || !command.force)) {
+    const Error& error = nodes.damaged.begin()->second;
+    return fail(error, "{}{}", error.text, command.needs_nodes ? "" : "; fix this, or add --accept outage to revoke without checking the quorum");
+  }
   return nodes;
+}
+
+// Adds the change's revocation lists and distrusted CAs to the record of each process, and lifts the CAs that it
+// trusts.
+Result<node::FileWrites> plan_records(const AffectedNodes& nodes, const CertificateChange& change, PkiScope scope) {
+  std::set<std::string> bundles;
+  for (const node::NodeConfig& node : nodes.loaded)
+    for (const std::string& bundle : scope == PkiScope::trust ? bundles_of(node) : std::vector<std::string>())
+      bundles.insert(bundle);
+  node::Revocations added;
+  node::RevocationNames distrusted, trusted;
+  for (const node::FileWrite& file : change.files()) {
+    if (fs::path(file.path).filename() == "crl.pem") added.merge({{}, file.text});
+    if (!bundles.contains(file.path)) continue;
+    const auto before = node::authority_names(read_pem_file(file.path).value_or(""));
+    const auto after = node::authority_names(file.text);
+    std::ranges::set_difference(before, after, std::inserter(distrusted, distrusted.end()));
+    std::ranges::set_difference(after, before, std::inserter(trusted, trusted.end()));
+  }
+  std::set<std::string> folders(nodes.folders.begin(), nodes.folders.end());
+  for (const std::string& folder : nodes.folders)
+    for (const LocalProcess& process : processes_of_site(site_of(folder)))
+      if (process.role == Role::standby || process.role == Role::rpc) folders.insert(process.folder);
+  std::map<fs::path, node::FileWrites> by_folder;
+  for (const std::string& folder : folders) {
+    node::Revocations record = TRY(node::read_revocations(folder));
+    record.merge(added);
+    record.revoke(distrusted);
+    record.lift(trusted);
+    std::error_code ignored;
+    by_folder[fs::weakly_canonical(folder, ignored)] = TRY(record_writes(folder, record));
+  }
+  node::FileWrites files = change.files();
+  for (const auto& entry : by_folder) files.insert(files.end(), entry.second.begin(), entry.second.end());
+  return files;
+}
+
+void tell_damaged_nodes(const AffectedNodes& nodes, CertificateReport& report) {
+  for (const auto& [folder, error] : nodes.damaged) {
+    report.next.push_back(
+        fmt::format("{} takes this change from its record of revocations, but cannot restart until you fix this: {}",
+                    folder_name(folder), error.text));
+    for (const LocalProcess& process : processes_of_site(site_of(folder))) reload_process(process, report);
+  }
 }
 
 void note_unchanged_siblings(const fs::path& folder, const Nodes& nodes, CertificateReport& report) {
@@ -65,14 +130,8 @@ std::vector<std::string> encode_resume_state(const fs::path& base, const Nodes& 
   return state;
 }
 
-void record_revocations(const Nodes& nodes, CertificateReport& report) {
-  for (const node::NodeConfig& config : nodes)
-    if (const auto recorded = node::record_revoked_certificates(config); !recorded)
-      report.next.push_back("an old crl.pem would go unnoticed: " + recorded.error().text);
-}
-
 // The journal has put the files in place. This has the nodes reload, and returns the report that was never printed.
-CertificateReport resume_pki_change(const fs::path& base, const node::JournalRecord& record) {
+CertificateReport resume_pki_change(const fs::path& base, const node::JournalRecord& record, bool revokes) {
   CertificateReport report{.done = {"finished the interrupted command: " + record.operation}};
   Nodes nodes;
   for (const std::string& line : record.state) {
@@ -84,9 +143,10 @@ CertificateReport resume_pki_change(const fs::path& base, const node::JournalRec
     if (config) nodes.push_back(std::move(*config));
     else report.next.push_back("send SIGHUP to this node manually: " + config.error().text);
   }
-  record_revocations(nodes, report);
   report.tell(nodes);
-  for (const node::NodeConfig& node : nodes) confirm_remote_access_files(node.folder, report);
+  for (const node::NodeConfig& node : nodes)
+    if (revokes) confirm_revoked_certificates({node.folder}, report);
+    else confirm_remote_access_files(node.folder, report);
   return report;
 }
 
@@ -109,7 +169,7 @@ Result<CertificateReport> run_pki_change(const PkiChange& command, const PkiPlan
   auto journal = TRY(node::ChangeJournal::open(base, "certificates"));
   CertificateReport report;
   if (const auto interrupted = journal.pending()) {
-    CertificateReport resumed = resume_pki_change(base, *interrupted);
+    CertificateReport resumed = resume_pki_change(base, *interrupted, command.revokes);
     if (interrupted->operation != operation) {
       report = {.done = std::move(resumed.done), .next = std::move(resumed.next)};
     } else if (command.runs_once) {
@@ -117,7 +177,8 @@ Result<CertificateReport> run_pki_change(const PkiChange& command, const PkiPlan
       return resumed;
     }
   }
-  auto nodes = TRY(load_affected_nodes(command));
+  const AffectedNodes affected = TRY(load_affected_nodes(command));
+  Nodes nodes = affected.loaded;
   CertificateChange change;
   TRY(plan(nodes, change, report));
   if (command.scope == PkiScope::trust) note_unchanged_siblings(folder, nodes, report);
@@ -127,15 +188,18 @@ Result<CertificateReport> run_pki_change(const PkiChange& command, const PkiPlan
     auto valid = validate_staged_tls(nodes);
     return valid && !command.force ? check_staged_trust_keeps_quorums(nodes, report) : valid;
   };
-  TRY(journal.commit(operation, encode_resume_state(base, nodes, report), change.files(), validate));
+  const bool is_recorded = command.scope == PkiScope::trust || command.scope == PkiScope::membership;
+  const auto files = is_recorded ? TRY(plan_records(affected, change, command.scope)) : change.files();
+  TRY(journal.commit(operation, encode_resume_state(base, nodes, report), files, validate));
   const auth::AuditEvent event{.action = command.operation, .detail = fmt::format("{}", fmt::join(report.done, "; "))};
   for (const node::NodeConfig& node : audited)
     if (!node.rpc.access_policy_file.empty()) audit_command(node.folder, event, report);
-  record_revocations(nodes, report);
+  tell_damaged_nodes(affected, report);
   if (command.scope == PkiScope::certificates) report.tell_of_own_certificates(nodes);
   else report.tell(nodes);
   journal.finish();
-  if (command.scope == PkiScope::trust)
+  if (command.revokes) confirm_revoked_certificates(affected.folders, report);
+  else if (command.scope == PkiScope::trust)
     for (const node::NodeConfig& node : nodes) confirm_remote_access_files(node.folder, report);
   return report;
 }

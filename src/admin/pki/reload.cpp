@@ -11,18 +11,32 @@
 #include "admin/process/settings_in_force.hpp"
 #include "base/metric_series.hpp"
 #include "base/utc_time.hpp"
+#include "node/folder/revocation_record.hpp"
 #include "os/poll_until.hpp"
 
 namespace hanse::admin {
 namespace {
 
-constexpr std::chrono::milliseconds kConfirmationWithin{5'000}, kConfirmationPollInterval{100};
+constexpr std::chrono::milliseconds kConfirmationWithin{5'000}, kReloadWithin{8'000}, kConfirmationPollInterval{100};
 
 bool has_confirmed_access_since(const rpc::RpcConfig& console, TimeMs since_ms) {
   const auto page = get_monitoring_page(console, "/metrics");
   const Series series = parse_series(page ? page->body : "");
   const auto found = series.find("hanse_failover_access_confirmed_timestamp_seconds");
   return found != series.end() && found->second * 1'000 > static_cast<double>(since_ms + 1);
+}
+
+// Returns why the process may still accept a revoked certificate or CA, or an empty text.
+std::string find_unenforced_revocation(const LocalProcess& process, const node::Revocations& record) {
+  if (!node::running_process(process.folder)) return "";
+  const auto running = running_settings(process);
+  if (!running || !running->trust) return "it is still starting, or runs an older release and must be restarted";
+  for (const auto& [authorities, lists] : *running->trust) {
+    for (const std::string& name : node::authority_names(authorities))
+      if (record.contains(name)) return "it still trusts " + name;
+    if (!node::has_revoked_certificates(lists, authorities, record)) return "it has not loaded the revocation list";
+  }
+  return "";
 }
 
 }  // namespace
@@ -50,6 +64,7 @@ Result<void> copy_files_to_standby(const node::NodeConfig& home, CertificateRepo
   for (const node::FileWrite& file : files)
     if (is_stale_copy(file, own)) change.write_as_is(file.path, file.text, file.mode);
   TRY(change.apply({}));
+  TRY(node::merge_into_record(own.folder, TRY(node::read_revocations(home.folder))));
   report.done.push_back(fmt::format("updated {} with the files of {}", own.folder, home.name));
   note_replaced_lines(own, files.back().text, report);
   if (const auto valid = check_policy_can_be_copied(home); !valid) report.next.push_back(valid.error().text);
@@ -84,6 +99,28 @@ void sync_standby(const std::string& node_folder, CertificateReport& report) {
   if (const auto copied = copy_files_to_standby(*config, report); !copied)
     report.next.push_back(fmt::format("the standby of {} STILL USES THE OLD FILES ({}): hanse site sync {}",
                                       config->name, copied.error().text, node_folder));
+}
+
+void confirm_revoked_certificates(const std::vector<std::string>& node_folders, CertificateReport& report) {
+  const auto deadline = std::chrono::steady_clock::now() + kReloadWithin;
+  std::set<std::string> seen;
+  for (const std::string& folder : node_folders) {
+    const auto record = node::read_revocations(folder);
+    for (const LocalProcess& process : processes_of_site(site_of(folder))) {
+      if (process.role == Role::executor || !seen.insert(process.folder).second) continue;
+      const auto reason = [&] { return record ? find_unenforced_revocation(process, *record) : record.error().text; };
+      const auto left = std::chrono::ceil<std::chrono::milliseconds>(deadline - std::chrono::steady_clock::now());
+      poll_until(left, [&] { return reason().empty(); });
+      const std::string why = reason();
+      if (why.empty()) continue;
+      report.unconfirmed.push_back(label_of(process));
+      report.next.push_back(fmt::format(
+          "the revocation is saved but NOT IN FORCE on {}: {}. Check its log, fix the cause and send it SIGHUP",
+          label_of(process), why));
+    }
+    if (!confirm_remote_access_files(folder, report))
+      report.unconfirmed.push_back("the other process of " + label_of(process_at(folder, role_of_folder(folder))));
+  }
 }
 
 bool confirm_remote_access_files(const std::string& node_folder, CertificateReport& report) {

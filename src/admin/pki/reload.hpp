@@ -20,6 +20,10 @@ void sync_standby(const std::string& node_folder, CertificateReport& report);
 // files of `node_folder`, and reports whether it has. Returns true if it has, or if there is no such member.
 bool confirm_remote_access_files(const std::string& node_folder, CertificateReport& report);
 
+// Call this after a reload. It waits until every running process of these nodes' sites, and every remote member of
+// their pairs, rejects the certificates and CAs in the node's record. It adds the others to `report.unconfirmed`.
+void confirm_revoked_certificates(const std::vector<std::string>& node_folders, CertificateReport& report);
+
 // Reports overwritten lines, because the operator may have edited the standby's config.ini instead of the node's.
 void note_replaced_lines(const node::NodeConfig& own, const std::string& next, CertificateReport& report);
 

@@ -11,6 +11,7 @@
 #include "node/folder/open_store.hpp"
 #include "node/folder/promotion.hpp"
 #include "os/poll_until.hpp"
+#include "server/process/stale_access.hpp"
 
 namespace hanse::admin {
 namespace {
@@ -87,6 +88,10 @@ Result<bool> query_is_standby(const LocalProcess& process) {
               "{} is running but does not report whether it is the primary, so its data may be outdated: {}. Stop it, "
               "or check its [rpc] console_port",
               label_of(process), status.error().text);
+}
+
+bool has_newer_files(const LocalProcess& standby) {
+  return !node::recorded_stale_access(site_of(standby.folder)).empty() && !leads(standby);
 }
 
 bool is_node_running(const LocalNode& node) {

@@ -26,6 +26,9 @@ bool stands_by(const LocalProcess& process);
 // runs and does not report its role.
 Result<bool> query_is_standby(const LocalProcess& process);
 
+// Returns true if the node has taken over from this local standby without its latest access files.
+bool has_newer_files(const LocalProcess& standby);
+
 // Returns true if a member runs here, or if a local RPC service is served by a member on another machine. Use it in
 // place of `node.pid != 0` before native_url(node.config).
 bool is_node_running(const LocalNode& node);

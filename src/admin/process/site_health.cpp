@@ -110,7 +110,7 @@ ProcessHealth health_of_one(const LocalProcess& process) {
   if (is_node(process.role)) complete_links_of_node(health);
   const std::string home = site_of(process.folder);
   if (const auto stale = process.role == Role::standby ? stale_files(process) : std::vector<std::string>();
-      !stale.empty())
+      !stale.empty() && !has_newer_files(process))
     health.problems.push_back({"", "failover", "warning",
                                "the standby's files differ from the node's: " + some_of(stale),
                                "hanse site sync " + home});

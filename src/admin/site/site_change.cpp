@@ -11,6 +11,7 @@
 
 #include "access/auth/audit/audit_log.hpp"
 #include "admin/pki/reload.hpp"
+#include "admin/process/node_pair.hpp"
 #include "admin/process/pair_checks.hpp"
 #include "admin/process/process_control.hpp"
 #include "admin/process/site_health.hpp"
@@ -18,6 +19,7 @@
 #include "base/text_encoding.hpp"
 #include "node/folder/paths.hpp"
 #include "node/folder/promotion.hpp"
+#include "node/folder/revocation_record.hpp"
 #include "node/journal/change_journal.hpp"
 #include "os/file_lock.hpp"
 #include "os/files.hpp"
@@ -168,6 +170,8 @@ void skip_restarted_nodes(SiteJournal& steps) {
 Result<CertificateReport> conclude_change(const std::string& site, const SiteJournal& steps,
                                           const Result<void>& started) {
   CertificateReport report = reload_and_retire(steps);
+  const node::Revocations of_site{.lists = pem_if_present(site + "/site/crl.pem").value_or("")};
+  for (const LocalProcess& member : pair_members(site)) TRY(node::merge_into_record(member.folder, of_site));
   TRY(remove_site_journal(site));
   if (started) return report;
   return fail(started.error(), "{}\n`hanse {}` has updated all files. Fix the cause, then restart the site",

@@ -20,6 +20,7 @@
 #include "node/folder/encrypted_node.hpp"
 #include "node/folder/promotion.hpp"
 #include "os/files.hpp"
+#include "server/process/stale_access.hpp"
 
 namespace hanse::admin {
 namespace {
@@ -29,6 +30,8 @@ namespace fs = std::filesystem;
 Result<void> write_files_for(const node::NodeConfig& home, const node::NodeConfig& own, SiteChange& change) {
   TRY(check_policy_can_be_copied(home));
   auto files = TRY(files_for(home, own));
+  for (const node::FileWrite& file : TRY(record_writes(own.folder, TRY(merged_revocations(home.folder)))))
+    change.files.write_as_is(file.path, file.text, file.mode);
   for (node::FileWrite& file : files) change.files.write_as_is(file.path, std::move(file.text), file.mode);
   return {};
 }
@@ -166,6 +169,9 @@ Result<SiteChange> plan_sync(const std::string& folder) {
                 "the changed files to that machine and send the standby SIGHUP",
                 home.name, home.folder, kStandbyName);
   if (standbys.empty()) return fail(Code::not_found, "{} has no {} directory", home.folder, kStandbyName);
+  if (has_newer_files(standbys.front()))
+    return fail(Code::refused, "nothing was copied, because {} has newer access files than {}: {}", kStandbyName,
+                home.folder, node::stale_access_fix(home.folder));
   const auto own = TRY(load_paired_standby(home.config));
   SiteChange change;
   TRY(write_files_for(home.config, own, change));

@@ -32,7 +32,7 @@ std::vector<HelpGroup> help_groups() {
       {"Proofs and privacy", {"proof", "light", "confidential", "crypto"}},
       {"Run nodes", {"deploy", "node", "site", "rpc", "gateway", "executor", "console", "bench"}},
       {"Govern a network", {"org", "group", "proposal", "committee"}},
-      {"Secure a node", {"certificate", "client", "key", "signer", "encryption", "audit"}},
+      {"Secure a node", {"certificate", "client", "revocation", "key", "signer", "encryption", "audit"}},
       {"Back up and recover", {"backup", "restore", "drill", "recover", "archive", "storage"}},
       {"Move data in and out", {"migrate", "export", "reconcile"}},
       {"Hyperledger Fabric", {"channel", "chaincode", "ca"}},

@@ -7,10 +7,14 @@
 namespace hanse::cli {
 
 Answer render(const CertificateReport& report) {
-  Answer answer;
+  Answer answer{.exit_code = report.unconfirmed.empty() ? kDone : kFailed};
   JsonWriter json;
   json.begin_object();
-  for (const auto& [key, lines] : {std::pair("done", &report.done), {"told", &report.told}, {"next", &report.next}}) {
+  for (const auto& [key, lines] : {std::pair("done", &report.done),
+                                   {"told", &report.told},
+                                   {"next", &report.next},
+                                   {"not_in_force", &report.unconfirmed}}) {
+    if (lines == &report.unconfirmed && lines->empty()) continue;
     json.key(key).begin_array();
     for (const std::string& line : *lines) json.text(line);
     json.end_array();

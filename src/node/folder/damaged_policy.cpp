@@ -7,16 +7,19 @@
 #include "access/auth/policy/api_key.hpp"
 #include "access/auth/policy/policy_file.hpp"
 #include "base/config_list.hpp"
+#include "base/hex.hpp"
 #include "base/lower_case.hpp"
 #include "base/split.hpp"
-#include "node/folder/config_edit.hpp"
 
 namespace hanse::node {
 namespace {
 
-bool revokes_client(const ReadableValues& values, const std::string& section) {
-  const auto [first, last] = values.equal_range({section, "revoked"});
-  return std::any_of(first, last, [](const auto& entry) { return in_lower_case(entry.second) == "yes"; });
+void read_client_value(const std::string& key, const std::string& value, auth::ClientEntry& client) {
+  client.is_revoked |= key == "revoked" && in_lower_case(value) == "yes";
+  for (const std::string& item : parse_list(value).value_or(std::vector<std::string>())) {
+    if (key == "certificates") client.certificates.push_back(item);
+    if (const auto entry = auth::parse_key_entry(item); entry && key == "keys") client.keys.push_back(*entry);
+  }
 }
 
 // A missing or invalid line may be the typo, so it removes no key.
@@ -53,21 +56,33 @@ ReadableValues readable_values(std::string_view text) {
   return values;
 }
 
-Result<auth::PolicyFiles> with_revocations(auth::PolicyFiles in_force, std::string_view damaged_text) {
+auth::Policy readable_policy(std::string_view text) {
+  auth::Policy policy;
+  for (const auto& [place, value] : readable_values(text)) {
+    const auto& [section, key] = place;
+    const std::string name = section.substr(section.find(' ') + 1);
+    if (section == "access" && key == "mode") policy.only_logs = in_lower_case(value) == "log";
+    if (section.starts_with("client ")) read_client_value(key, value, policy.clients[name]);
+    if (key != "denied") continue;
+    const auto items = parse_list(value).value_or(std::vector<std::string>());
+    if (section.starts_with("issuer ")) policy.issuers.push_back({.settings = {.name = name}, .denied = items});
+    if (section != "wallet") continue;
+    auth::WalletEntry& wallet = policy.wallet.emplace();
+    for (const std::string& item : items)
+      if (const auto account = fixed_from_hex<Address::kSize>(item)) wallet.denied.push_back(*account);
+  }
+  return policy;
+}
+
+Result<auth::PolicyFiles> with_revocations(auth::PolicyFiles in_force, std::string_view damaged_text,
+                                           Revocations record) {
   const auth::Policy policy = TRY(auth::parse_policy(in_force));
   const ReadableValues values = readable_values(damaged_text);
-  for (const auto& [name, client] : policy.clients) {
-    const std::string section = "client " + name;
-    if (!client.is_revoked && revokes_client(values, section))
-      in_force.text = set_value(in_force.text, section, "revoked", "yes");
-    const std::vector<auth::KeyEntry> kept = keys_still_listed(values, section, client.keys);
-    if (kept.size() == client.keys.size()) continue;
-    std::vector<std::string> items;
-    items.reserve(kept.size());
-    for (const auth::KeyEntry& key : kept) items.push_back(auth::to_text(key));
-    in_force.text = set_value(in_force.text, section, "keys", list_text(items));
-  }
-  return in_force;
+  auth::Policy listed = policy;
+  for (auto& [name, client] : listed.clients) client.keys = keys_still_listed(values, "client " + name, client.keys);
+  record.revoke(withdrawn_credentials(policy, listed));
+  record.revoke(revoked_by_policy(readable_policy(damaged_text)));
+  return with_revocations(std::move(in_force), record);
 }
 
 }  // namespace hanse::node

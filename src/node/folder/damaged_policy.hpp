@@ -6,8 +6,7 @@
 
 #include <map>
 
-#include "access/auth/policy/policy_files.hpp"
-#include "base/result.hpp"
+#include "node/folder/revocations.hpp"
 
 namespace hanse::node {
 
@@ -16,8 +15,12 @@ namespace hanse::node {
 using ReadableValues = std::multimap<std::pair<std::string, std::string>, std::string>;
 ReadableValues readable_values(std::string_view text);
 
-// Returns the policy in force, without the clients that `damaged_text` revokes and the keys that it no longer lists.
-// The result equals `in_force` if there are none. Errors: bad_config, if `in_force` is invalid.
-Result<auth::PolicyFiles> with_revocations(auth::PolicyFiles in_force, std::string_view damaged_text);
+// Returns the clients' credentials, the revocations and the mode. The result has no roles, so it cannot be enforced.
+auth::Policy readable_policy(std::string_view text);
+
+// Returns the policy in force, without what the record or `damaged_text` revokes and the keys that the text no longer
+// lists. The result equals `in_force` if there are none. Errors: bad_config, if `in_force` is invalid.
+Result<auth::PolicyFiles> with_revocations(auth::PolicyFiles in_force, std::string_view damaged_text,
+                                           Revocations record = {});
 
 }  // namespace hanse::node

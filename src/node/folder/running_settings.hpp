@@ -29,6 +29,8 @@ struct RunningSettings {
   bool stands_by = false;
   std::int64_t pid = 0;
   std::int64_t version = 0;  // It changes with each publication.
+  // The CAs and the revocation lists of each port for clients or peers. Older releases leave it out.
+  std::optional<std::vector<std::pair<std::string, std::string>>> trust = {};
 
   std::string value_of(std::string_view name) const;  // Returns "" if the key is not set.
   static void fields(auto& self, auto&& field) {
@@ -39,6 +41,7 @@ struct RunningSettings {
     field(5, self.stands_by);
     field(6, self.pid);
     field(7, self.version);
+    field(8, self.trust);
   }
 };
 

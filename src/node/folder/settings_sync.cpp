@@ -5,6 +5,7 @@
 #include "base/hex.hpp"
 #include "crypto/suite.hpp"
 #include "node/folder/paths.hpp"
+#include "node/folder/revocation_record.hpp"
 #include "os/files.hpp"
 
 namespace hanse::node {
@@ -13,6 +14,7 @@ namespace {
 namespace fs = std::filesystem;
 
 constexpr const char* kConsoleData = "console data";
+constexpr const char* kRevokedNames = "revocations";  // Older releases ignore a setting that they do not have.
 
 Result<void> write_with_directories(const fs::path& path, std::string_view text, unsigned mode) {
   std::error_code ignored;  // The write reports it.
@@ -57,16 +59,14 @@ SettingsSync::Snapshot SettingsSync::read_snapshot() {
   if (!is_enabled()) return {};
   snapshot.values.merge(read_shared_files(config_));
   snapshot.revocation_lists = read_shared_revocation_lists(config_);
+  const auto record = read_revocations(config_.folder);
+  if (record) snapshot.revoked_names = revocations_text(*record);
+  snapshot.has_stale_policy = !record || !check_policy_keeps_revocations(config_.rpc.access_policy_file, *record);
   return snapshot;
 }
 
-bool SettingsSync::update(TimeMs now_ms, bool is_primary, bool is_forced) {
-  if (Snapshot read = read_snapshot(); read != snapshot_) {
-    snapshot_ = std::move(read);
-    settled_at_ms_ = now_ms + kSettleMs;
-  }
-  if (is_forced) settled_at_ms_ = now_ms;
-  if (now_ms < settled_at_ms_) return false;
+bool SettingsSync::update(bool is_primary, bool is_loading) {
+  if (is_loading) snapshot_ = read_snapshot();
   if (!is_enabled()) {
     offer_ = {};
     report({});
@@ -85,15 +85,20 @@ bool SettingsSync::update(TimeMs now_ms, bool is_primary, bool is_forced) {
   report(std::move(errors));
   offer_ = {.is_primary = is_primary, .revocation_lists = snapshot_.revocation_lists};
   for (const auto& [name, value] : snapshot_.values)
-    offer_.settings.push_back({name, value, versions_.version_of(name)});
+    if (!snapshot_.has_stale_policy || name != "[rpc] access_policy")
+      offer_.settings.push_back({name, value, versions_.version_of(name)});
+  offer_.settings.push_back({kRevokedNames, snapshot_.revoked_names, {}});
   if (console_data && *console_data)
     offer_.settings.push_back({kConsoleData, std::move(*console_data), versions_.version_of(kConsoleData)});
   return has_changed;
 }
 
-// CAs come before revocation lists, which are accepted only from trusted CAs.
+// The record comes first, because a policy is checked against it. CAs come before revocation lists, which are accepted
+// only from trusted CAs.
 bool SettingsSync::apply_offer(bool is_primary, Errors& errors) {
-  bool has_changed = false;
+  const auto recorded = merge_revoked_names();
+  if (!recorded) errors[kRevokedNames] = "cannot record the other process's revocations: " + recorded.error().text;
+  bool has_changed = recorded.value_or(false);
   for (const failover::OfferedSetting& offered : received_.settings) {
     const auto own = snapshot_.values.find(offered.name);
     if (own == snapshot_.values.end()) continue;
@@ -115,9 +120,10 @@ bool SettingsSync::apply_offer(bool is_primary, Errors& errors) {
 }
 
 Result<void> SettingsSync::take_setting(const failover::OfferedSetting& offered) {
+  const bool is_edited = read_snapshot().values[offered.name] != snapshot_.values[offered.name];
   const auto writes = TRY(plan_shared_setting(config_, offered.name, offered.value));
   for (const PlannedWrite& write : writes)
-    if (write.is_unrelated || !versions_.is_shared(offered.name)) TRY(keep_copy(write, offered.name));
+    if (write.is_unrelated || is_edited || !versions_.is_shared(offered.name)) TRY(keep_copy(write, offered.name));
   for (const PlannedWrite& write : writes) TRY(carry_out(write));
   versions_.agree(offered);
   snapshot_ = read_snapshot();
@@ -125,8 +131,14 @@ Result<void> SettingsSync::take_setting(const failover::OfferedSetting& offered)
   return {};
 }
 
+Result<bool> SettingsSync::merge_revoked_names() {
+  const auto offered = std::ranges::find(received_.settings, kRevokedNames, &failover::OfferedSetting::name);
+  if (offered == received_.settings.end() || offered->value == snapshot_.revoked_names) return false;
+  return merge_into_record(config_.folder, parse_revocations(offered->value.value_or("")));
+}
+
 Result<bool> SettingsSync::merge_revocation_lists() {
-  if (received_.revocation_lists.empty()) return false;
+  if (received_.revocation_lists.empty() || received_.revocation_lists == snapshot_.revocation_lists) return false;
   const auto writes = TRY(plan_revocation_merge(config_, received_.revocation_lists));
   for (const PlannedWrite& write : writes) {
     TRY(carry_out(write));

@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// Keeps the shared settings (shared_settings.hpp) of one process of a pair equal to the other's. It watches the files,
-// produces this process's offer, and applies what is newer in the other's (failover/setting_versions.hpp).
+// Keeps the shared settings (shared_settings.hpp) of one process of a pair equal to the other's. It offers the
+// settings as this process last loaded them, so an edit waits for a reload or a start, as it does on a single node. It
+// applies what is newer in the other's offer (failover/setting_versions.hpp), and merges the records of revocations.
 //
 // Each setting is validated and written on its own, so that one that fails does not hold up a revocation; it is retried
 // at each update. A value that the other process never had is copied to config-sync/replaced/ before it is replaced.
@@ -24,15 +25,12 @@ struct ConsoleData {
 
 class SettingsSync {
  public:
-  // Files count as edited once they have been unchanged for this long, so that half of a change is not sent.
-  static constexpr TimeMs kSettleMs = 500;
-
   SettingsSync(NodeConfig config, Log log, std::optional<ConsoleData> console = {});
 
   void receive(failover::SettingsOffer offer) { received_ = std::move(offer); }
-  // Reads the files, applies the last received offer and refreshes offer(). With `is_forced` it does not wait for edits
-  // to settle. Returns true if it has changed a file, which the process must then reload.
-  bool update(TimeMs now_ms, bool is_primary, bool is_forced);
+  // Applies the last received offer and refreshes offer(). Pass `is_loading` if the process is about to load its files.
+  // Returns true if it has changed a file, which the process must then reload.
+  bool update(bool is_primary, bool is_loading);
   const failover::SettingsOffer& offer() const { return offer_; }  // Empty if [failover] sync_config is off.
   std::vector<port::Problem> problems() const;
 
@@ -40,7 +38,8 @@ class SettingsSync {
   struct Snapshot {
     SettingValues values;
     std::vector<std::string> revocation_lists;
-    bool operator==(const Snapshot&) const = default;
+    std::string revoked_names;      // revocations_text()
+    bool has_stale_policy = false;  // It undoes a revocation, so it is not offered.
   };
   using Errors = std::map<std::string, std::string>;  // The text for each setting that cannot be applied.
 
@@ -48,6 +47,7 @@ class SettingsSync {
   Snapshot read_snapshot();  // Also refreshes `config_`.
   bool apply_offer(bool is_primary, Errors& errors);
   Result<void> take_setting(const failover::OfferedSetting& offered);
+  Result<bool> merge_revoked_names();
   Result<bool> merge_revocation_lists();
   Result<failover::SettingValue> exchange_console_data(bool is_primary);  // Returns what this process has afterwards.
   Result<void> keep_copy(const PlannedWrite& write, const std::string& name) const;
@@ -60,8 +60,7 @@ class SettingsSync {
   const std::optional<ConsoleData> console_;
   failover::SettingVersions versions_;
   Bytes saved_versions_;
-  Snapshot snapshot_;
-  TimeMs settled_at_ms_ = 0;
+  Snapshot snapshot_;  // As it was loaded or received.
   failover::SettingsOffer offer_, received_;
 
   mutable std::mutex mutex_;  // Guards the next member.

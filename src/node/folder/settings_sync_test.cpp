@@ -7,6 +7,7 @@
 #include "base/temporary_folder.hpp"
 #include "crypto/x509/x509_revocation.hpp"
 #include "node/folder/config_edit.hpp"
+#include "node/folder/revocation_record.hpp"
 #include "os/files.hpp"
 
 namespace hanse::node {
@@ -89,7 +90,7 @@ class SyncedPair : public testing::Test {
   void exchange() {
     for (int round = 0; round < 3; ++round)
       for (auto [from, to] : {std::pair{&node_, &standby_}, {&standby_, &node_}}) {
-        from->sync->update(0, from == primary_, true);
+        from->sync->update(from == primary_, true);
         to->sync->receive(from->sync->offer());
       }
   }
@@ -100,7 +101,7 @@ class SyncedPair : public testing::Test {
   // Offers the standby one setting with a version that it must take.
   void offer_to_standby(const std::string& name, const std::string& value) {
     standby_.sync->receive({true, {{name, value, {100, 100}}}});
-    standby_.sync->update(0, false, true);
+    standby_.sync->update(false, true);
   }
 
   const x509::Identity ca_ = x509::create_authority("ca", kSyncTestValidity).value();
@@ -191,14 +192,35 @@ TEST_F(SyncedPair, AtFirstContactTheNodesDirectoryIsTheOriginal) {
   EXPECT_PRED_FORMAT2(IsSubstring, id_b_, standby_.replaced_texts());
 }
 
-TEST_F(SyncedPair, AnEditIsOfferedOnlyOnceItHasSettled) {
+TEST_F(SyncedPair, AnEditIsOfferedOnlyOnceItIsLoaded) {
   exchange();
   const failover::SettingsOffer before = node_.sync->offer();
   node_.set({"p2p", "deny", id_a_});
-  node_.sync->update(1'000, true, false);
+  node_.sync->update(true, false);
   EXPECT_TRUE(node_.sync->offer() == before);
-  node_.sync->update(1'000 + SettingsSync::kSettleMs, true, false);
+  node_.sync->update(true, true);
   EXPECT_FALSE(node_.sync->offer() == before);
+}
+
+TEST_F(SyncedPair, RevocationsAndLiftsSpreadButAnOldPolicyDoesNot) {
+  const std::string old = "[role r]\n[client a]\nrole = r\n", current = old + "revoked = yes\n";
+  const auto is_revoked = [](const SyncedProcess& one) {
+    return read_revocations(one.folder.path()).value().contains("client:a");
+  };
+  node_.write("conf/access.ini", current);
+  node_.set({"rpc", "access_policy", "conf/access.ini"});
+  node_.write(kRevokedNamesFile, "client a\n");
+  exchange();
+  EXPECT_TRUE(is_revoked(standby_));
+  node_.write("conf/access.ini", old);
+  exchange();
+  offer_to_standby("[rpc] access_policy", old);
+  EXPECT_EQ(standby_.read("conf/access.ini"), current);
+  node_.write(kRevokedNamesFile, "# 2 client a\n");
+  exchange();
+  EXPECT_FALSE(is_revoked(node_));
+  EXPECT_FALSE(is_revoked(standby_));
+  EXPECT_EQ(standby_.read("conf/access.ini"), old);
 }
 
 TEST_F(SyncedPair, RevocationListsNeverGoBack) {
@@ -275,7 +297,7 @@ TEST_F(SyncedPair, SecretsAndKeysOfOneProcessAreNotOffered) {
   node_.write("conf/wallet.secret", "wallet secret");
   node_.write("conf/access.ini", "[wallet]\nsecret_file = wallet.secret\nca = wallet.secret\nkeys_file = tls.key\n");
   node_.set({"rpc", "access_policy", "conf/access.ini"});
-  node_.sync->update(0, true, true);
+  node_.sync->update(true, true);
   const Bytes sent = tars::encode(node_.sync->offer());
   std::string text(as_text(sent));
   std::ranges::replace(text, '\0', ' ');

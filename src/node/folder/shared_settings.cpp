@@ -17,6 +17,7 @@
 #include "net/tls/tls.hpp"
 #include "node/folder/config_edit.hpp"
 #include "node/folder/paths.hpp"
+#include "node/folder/revocation_record.hpp"
 #include "os/files.hpp"
 
 namespace hanse::node {
@@ -237,7 +238,8 @@ Result<std::string> plan_file_text(const NodeConfig& config, const SharedFile& f
   std::string text = TRY(decode_text(saved, path));
   if (file.is_policy()) {
     const auto policy = TRY(auth::read_policy_files(path, std::move(text)));
-    TRY(auth::parse_policy(policy, rpc::method_names()));
+    const auth::Policy parsed = TRY(auth::parse_policy(policy, rpc::method_names()));
+    TRY(check_keeps_revocations(parsed, "it", TRY(read_revocations(config.folder))));
   } else {
     TRY(check_bundle(config, file, text));
   }

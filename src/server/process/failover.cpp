@@ -29,7 +29,7 @@ namespace {
 
 using failover::Pair;
 
-constexpr TimeMs kExpiryCheckEveryMs = 10'000;
+constexpr TimeMs kExpiryCheckEveryMs = 10'000, kSettingsSyncEveryMs = 500;
 
 void wait_for(TimeMs limit_ms, const std::function<bool()>& holds) {
   poll_until(std::chrono::milliseconds(limit_ms), holds, std::chrono::milliseconds(1));
@@ -57,8 +57,8 @@ struct Failover::Impl {
   void wait_for_first_role(const site::ProgressExchange& progress);
   void expire_copies();
   void report_package_error(const Error& error);
-  bool sync_settings(bool is_forced);
-  void compare_and_publish();
+  bool sync_settings(bool is_loading);
+  void compare_and_publish(bool is_loading);
 
   const NodeConfig& config;
   const auth::Gate& gate;
@@ -78,6 +78,7 @@ struct Failover::Impl {
   SettingsSync settings{config, log, console_data_of(config, console_data)};
   FileComparison files{config.folder};
   StaleAccess access{config.folder, log};
+  std::vector<AccessFile> access_files = {};
   Gauge& confirmed_metric = metrics.gauge(
       "hanse_failover_access_confirmed_timestamp_seconds",
       "When the pair's other process was last known to have the same access policy, CAs and revocations.");
@@ -134,10 +135,10 @@ void Failover::Impl::report_package_error(const Error& error) {
 }
 
 // A process that is about to take over still loses conflicts, so that it starts with its former primary's settings.
-bool Failover::Impl::sync_settings(bool is_forced) {
+bool Failover::Impl::sync_settings(bool is_loading) {
   const TimeMs now_ms = runtime.steady_ms();
   auto received = settings_link.take_received();
-  if (!received && !is_forced && now_ms - settings_synced_ms < SettingsSync::kSettleMs) return false;
+  if (!received && !is_loading && now_ms - settings_synced_ms < kSettingsSyncEveryMs) return false;
   settings_synced_ms = now_ms;
   if (received) {
     access.receive(*received);
@@ -145,18 +146,20 @@ bool Failover::Impl::sync_settings(bool is_forced) {
     settings.receive(std::move(*received));
   }
   const bool is_primary = is_leading && pair->role() == Pair::Role::primary;
-  const bool has_changed = settings.update(now_ms, is_primary, is_forced);
+  const bool has_changed = settings.update(is_primary, is_loading);
   files.update(now_ms, is_primary, settings_link.is_linked());
-  compare_and_publish();
+  compare_and_publish(is_loading);
   return has_changed;
 }
 
 // The metric has the time before the files were read, so a command knows whether it covers the command's own writes.
-void Failover::Impl::compare_and_publish() {
+// A primary describes the files that it has loaded, so that an edit that it never applied makes no standby stale.
+void Failover::Impl::compare_and_publish(bool is_loading) {
   const TimeMs read_at_ms = wall_clock_ms();
-  access.update(read_access_files(load_node_config(config.folder).value_or(config), gate.policy_files()), is_leading,
-                settings_link.is_linked());
-  if (access.is_confirmed()) confirmed_metric.set(static_cast<double>(read_at_ms) / 1'000);
+  const auto saved = read_access_files(load_node_config(config.folder).value_or(config), gate.policy_files());
+  if (is_loading || !is_leading || access.refusal() != Refusal::nobody) access_files = saved;
+  access.update(access_files, is_leading, settings_link.is_linked());
+  if (access.is_confirmed() && access_files == saved) confirmed_metric.set(static_cast<double>(read_at_ms) / 1'000);
   failover::SettingsOffer offer = settings.offer();
   offer.fingerprints = files.own();
   access.add_digests(offer.fingerprints);
@@ -246,7 +249,8 @@ Result<std::unique_ptr<Failover>> Failover::start(const NodeConfig& config, cons
 }
 
 Failover::~Failover() {
-  impl_->sync_settings(true);
+  impl_->settings_synced_ms = 0;
+  impl_->sync_settings(false);
   pair().record_progress();
   wait_for(impl_->config.site.link.silence_ms,
            [this] { return !pair().has_unsent_rows() && !pair().is_recording_progress(); });
@@ -286,7 +290,9 @@ std::vector<port::Problem> Failover::problems() const {
   return found;
 }
 
-bool Failover::sync_settings(bool is_forced) { return impl_->sync_settings(is_forced); }
+bool Failover::sync_settings(bool is_loading) { return impl_->sync_settings(is_loading); }
+
+void Failover::note_loaded_files() { impl_->compare_and_publish(true); }
 
 void Failover::set_load_error(std::string error) { impl_->files.set_load_error(std::move(error)); }
 
@@ -295,7 +301,7 @@ Result<void> Failover::start_leading() {
     impl_->log.warn("becoming the primary, although these differ from the other process's: {}", names);
   set_load_error("");
   impl_->is_leading = true;
-  impl_->compare_and_publish();
+  impl_->compare_and_publish(true);
   impl_->console_data.use(nullptr);
   impl_->console.close();
   if (impl_->is_peer) {

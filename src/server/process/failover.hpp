@@ -46,8 +46,9 @@ class Failover {
   std::vector<port::Problem> problems() const;  // Thread-safe.
 
   // Exchanges shared settings with the other process (settings_sync.hpp), and returns true if a file has changed, which
-  // the process must then reload. Call it periodically, and with `is_forced` before the files are loaded.
-  bool sync_settings(bool is_forced);
+  // the process must then reload. Call it periodically, and with `is_loading` before the files are loaded.
+  bool sync_settings(bool is_loading);
+  void note_loaded_files();  // Call it after a reload, which may have changed the policy in force.
 
  private:
   struct Impl;

@@ -178,8 +178,8 @@ std::string lists_digest(const std::string& bundle) {
 std::string policy_digest(const NodeConfig& config, const auth::PolicyFiles& in_force) {
   const std::string& path = config.rpc.access_policy_file;
   const auto saved = path.empty() ? in_force : auth::read_policy_files(path).value_or(in_force);
-  const bool would_load =
-      saved != in_force && auth::parse_policy(saved, rpc::method_names()) && check_clients_stay_revoked(config);
+  const bool would_load = saved != in_force && auth::parse_policy(saved, rpc::method_names()) &&
+                          check_policy_keeps_revocations(path, config.folder);
   return std::to_string(auth::fingerprint(would_load ? saved : in_force));
 }
 
@@ -236,9 +236,10 @@ FileDifferences compare_fingerprints(const failover::Fingerprints& primary, cons
 std::vector<port::Problem> describe_differences(const FileDifferences& differences) {
   std::vector<port::Problem> found;
   const auto add = [&](port::Severity severity, std::string text, std::string_view on_other_machine) {
-    found.push_back(
-        {port::ProblemKind::failover, severity, std::move(text),
-         fmt::format("run `hanse site sync` for a local standby; otherwise {}; see {}", on_other_machine, kHowToCopy)});
+    found.push_back({port::ProblemKind::failover, severity, std::move(text),
+                     fmt::format("if the node's directory has the newer files and the standby is local, run `hanse "
+                                 "site sync`; otherwise {}; see {}",
+                                 on_other_machine, kHowToCopy)});
   };
   if (!differences.load_error.empty())
     add(port::Severity::error, std::string(kUnfitStandby) + differences.load_error,
@@ -246,7 +247,7 @@ std::vector<port::Problem> describe_differences(const FileDifferences& differenc
   if (!differences.unsafe.empty())
     add(port::Severity::error,
         fmt::format("{}these differ from the primary's: {}", kUnfitStandby, some_of(differences.unsafe)),
-        "copy the newer version to the other machine, and send that process SIGHUP");
+        "copy the newer version to the other process, and send that process SIGHUP");
   if (!differences.harmless.empty())
     add(port::Severity::warning,
         "the standby would take over with other certificates than the primary's: " + some_of(differences.harmless),

@@ -8,6 +8,7 @@
 #include "access/site/service.hpp"
 #include "node/executors/executor_service.hpp"
 #include "node/folder/folder_access.hpp"
+#include "node/folder/revocation_record.hpp"
 #include "node/folder/running_settings.hpp"
 #include "node/folder/service_config.hpp"
 #include "node/journal/change_journal.hpp"
@@ -78,20 +79,31 @@ void follow_service_groups(site::ServiceConfig& running, site::ServiceConfig rea
   running.groups = std::move(read.groups);
 }
 
+Result<void> load_service_revocations(const site::ServiceConfig& config) {
+  Revocations record;
+  TRY(load_revocations(revocation_scope(config), record, Log()));
+  return check_policy_keeps_revocations(config.rpc.access_policy_file, record);
+}
+
 Result<bool> run_once(const site::ServiceConfig& config, const StopSignals& stop, NodeLock& lock,
                       const Notify& notify) {
+  TRY(load_service_revocations(config));
   const auto service =
       TRY(config.role == Role::executor ? start_executor_service(config) : site::Service::start(config));
   site::ServiceConfig running = config;
   RunningSettingsFile file(config.folder);
+  std::vector<site::PortTrust> trust;
   const auto publish = [&] {
+    trust = service->trust();
     const ConfigValues values = config_values(running);
-    const auto published = file.publish({config.folder, config.role, {values.begin(), values.end()}});
+    const auto published = file.publish(
+        {.folder = config.folder, .role = config.role, .values = {values.begin(), values.end()}, .trust = trust});
     if (!published) notify("commands cannot see which settings are in force: " + published.error().text);
   };
   publish();
   const auto reload = [&] {
-    service->reload();
+    if (const auto loaded = load_service_revocations(config)) service->reload();
+    else notify("cannot reload, keeping the current files: " + loaded.error().text);
     if (const auto read = load_service_config(config.folder)) {
       service->add_groups(*read);
       follow_service_groups(running, *read);
@@ -100,7 +112,11 @@ Result<bool> run_once(const site::ServiceConfig& config, const StopSignals& stop
     }
     publish();
   };
-  return serve_until_stopped(stop, lock, notify, reload, [] { return std::optional(kServicePollInterval); });
+  const auto poll = [&] {
+    if (service->trust() != trust) publish();
+    return std::optional(kServicePollInterval);
+  };
+  return serve_until_stopped(stop, lock, notify, reload, poll);
 }
 
 template <class Config>

@@ -207,7 +207,7 @@ Result<void> NodeProcess::Impl::start_gateway(const NodeConfig& config, std::sha
   std::vector<site::RelayedGroup> memberships;
   for (GroupSlot& group : groups)
     if (group.runs() || config.site.gateway_port) memberships.push_back(group.for_gateway());
-  const gateway::GatewayConfig p2p = served_gateway(config);
+  const gateway::GatewayConfig p2p = with_record(served_gateway(config));
   const gateway::NodeIdentity self = gateway::identity_of(config.chain_id, [this] { return node_keys(); }, proofs);
   const gateway::ProcessMessages processes{
       [this](const Hash& from, Bytes message) { amop->on_message(from, std::move(message)); },
@@ -350,10 +350,8 @@ Result<void> NodeProcess::Impl::serve_status() {
 // CA bundle is accepted only next to a usable certificate.
 Result<void> NodeProcess::Impl::lead() {
   takeover_check.repair(settings, log);
-  if (failover->sync_settings(true))
-    if (const auto taken = failover->reload_certificates(); !taken)
-      log.error("cannot reload the failover certificates: {}", taken.error().text);
-  load_access_files();
+  exchange_settings();
+  TRY(load_access_files());
   TRY(failover->start_leading());
   is_leading = true;
   return serve_unless_refused();
@@ -445,7 +443,7 @@ Result<void> NodeProcess::follow_role() {
   }
   if (impl_->is_leading) {
     reload();
-    if (!impl_->rpc) impl_->load_access_files();
+    if (!impl_->rpc) TRY(impl_->load_access_files());
   }
   auto served = impl_->is_leading ? impl_->serve_unless_refused() : impl_->lead();
   if (!served) impl_->log.error("cannot take over: {}", served.error().text);

@@ -35,7 +35,7 @@ struct NodeProcess::Impl {
   // node_process.cpp
   Result<void> open_all(const NodeConfig& config);
   Result<void> lead();
-  void load_access_files();
+  Result<void> load_access_files();
   Result<void> serve_status();
   Result<void> serve_unless_refused();
   Result<void> serve(const NodeConfig& config);
@@ -59,7 +59,10 @@ struct NodeProcess::Impl {
   Result<void> serve_rpc_services(const NodeConfig& config);
   std::vector<gateway::Neighbour> neighbours();
   void reload_lists();
-  void reload_certificates();
+  gateway::GatewayConfig with_record(gateway::GatewayConfig p2p) const;  // Adds the revoked nodes to its deny list.
+  Result<void> reload_port_certificates();
+  void reload_certificates(const Result<void>& recorded);
+  void exchange_settings();
   void publish_settings();
   Network network_of(std::string group_id);
   std::vector<port::Problem> site_problems();

@@ -7,6 +7,7 @@
 #include "base/cores.hpp"
 #include "crypto/x509/x509.hpp"
 #include "keys/certificate_files.hpp"
+#include "net/tls/tls_reload.hpp"
 #include "node/executors/executors.hpp"
 
 namespace hanse::node {
@@ -110,17 +111,17 @@ void SitePorts::close() {
 Result<void> SitePorts::read_client_tls() {
   rpc::RpcConfig clients = served_rpc(config_);
   clients.native_port = 0;  // the services have one, whether or not the node does
-  const auto tls = TRY(rpc::read_tls(clients));
-  rpc_hub_->set_client_tls(tls->files());
-  return {};
+  auto reloaded = net::reload_tls(client_tls_, rpc::read_tls(clients), net::TlsPeers::clients);
+  if (client_tls_) rpc_hub_->set_client_tls(client_tls_->files());
+  return reloaded;
 }
 
 Result<void> SitePorts::reload_certificates() {
   if (listeners_.empty()) return {};
-  TRY(rpc_hub_ ? read_client_tls() : Result<void>());
+  auto of_clients = rpc_hub_ ? read_client_tls() : Result<void>();
   const auto link = TRY(read_link_config(config_, Role::rpc));
   for (const auto& listener : listeners_) listener->set_tls(link.tls);
-  return {};
+  return of_clients;
 }
 
 void SitePorts::set_client_access(site::ClientAccess access) {

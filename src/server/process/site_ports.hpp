@@ -51,6 +51,7 @@ class SitePorts {
   const NodeConfig& config_;
   Registry& metrics_;
   const Log log_;
+  std::shared_ptr<const net::TlsContext> client_tls_;  // What the RPC services were sent last.
   std::optional<site::ProgressExchange> progress_;
   mutable std::mutex mutex_;  // Guards the next three members.
   std::vector<port::GroupName> groups_;

@@ -31,6 +31,8 @@ struct AccessFile {
   std::string digest;  // Empty if the file is missing or damaged. Such a file revokes nobody, so it is not sent.
   Refusal refusal = Refusal::peers;
   bool is_exchanged = false;  // This process passes its edits of the file on to the other (settings_sync.hpp).
+
+  bool operator==(const AccessFile&) const = default;
 };
 
 std::string stale_access_file(const std::string& folder);

@@ -135,8 +135,11 @@ const wholeNode = {
   read: () => ({ passesDrill: json(`drill ${listBackups()[0]}`).passed, auditLog: json(`audit verify ${kNode}`) }),
   async resume({ auditLog }) {
     const stored = listBackups();
-    ['access.ini', 'crl.pem'].forEach(checkStaleFileIsRejected);
+    checkStaleFileIsRejected('access.ini');
+    const lists = `${kNode}/conf/crl.pem`, current = read(lists);
+    write(lists, read('old-conf/crl.pem'));
     startWithArchive('whole', { backfill: 'yes' });
+    assert.equal(read(lists), current, 'an old list has undone a revocation');
     await waitForFirstBlocks(kNodeConsole, kChannelRoles, block => block === 0);
     run('chain stop whole');
     run(`audit verify ${kNode} --head ${auditLog.logs[0].head}`);

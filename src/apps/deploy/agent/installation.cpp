@@ -5,6 +5,7 @@
 #include <filesystem>
 #include <thread>
 
+#include "access/auth/policy/policy_file.hpp"
 #include "admin/process/process_control.hpp"
 #include "apps/deploy/agent/key_protection.hpp"
 #include "apps/deploy/agent/observation.hpp"
@@ -16,6 +17,7 @@
 #include "base/utc_time.hpp"
 #include "node/folder/paths.hpp"
 #include "node/folder/promotion.hpp"
+#include "node/folder/revocation_record.hpp"
 #include "node/journal/staged_files.hpp"
 #include "os/files.hpp"
 
@@ -166,12 +168,31 @@ class Installation {
   // Writes `files`, and removes the other files that this change concerns.
   Result<void> write_files(const Files& files) const {
     const AsOwnerOf owner(directory_);
-    for (const auto& [path, content] : files) TRY(save_file(directory_ + "/" + path, content, kPublicMode));
+    for (const auto& [path, content] : files)
+      TRY(save_file(directory_ + "/" + path, content, path == kPolicyFile ? kSecretMode : kPublicMode));
+    // An unchanged policy is not written, and may have been installed for everyone to read.
+    if (std::error_code ignored; files.contains(kPolicyFile))
+      fs::permissions(directory_ + "/" + kPolicyFile, static_cast<fs::perms>(kSecretMode), ignored);
     std::set<std::string> concerned = pending_.absent_files;
     for (const auto& [path, content] : pending_.files) concerned.insert(path);
     for (const std::string& path : concerned)
       if (!files.contains(path)) TRY(remove_file(directory_ + "/" + path));
     return {};
+  }
+
+  Result<void> record_revocations() const {
+    const AsOwnerOf owner(directory_);
+    TRY(node::merge_into_record(directory_, node::parse_revocations(request_.revocations)));
+    return {};
+  }
+
+  // A rollback undoes no revocation, and the process would not start with a policy that does.
+  Result<void> keep_revocations_in_policy() const {
+    const AsOwnerOf owner(directory_);
+    const auto files = auth::read_policy_files(directory_ + "/" + kPolicyFile);
+    const auto record = node::read_revocations(directory_);
+    const auto kept = files && record ? node::with_revocations(*files, *record) : files;
+    return kept && *kept != *files ? save_file(kept->path, kept->text, kSecretMode) : Result<void>();
   }
 
   Result<void> stop_outside_unit() const {
@@ -196,6 +217,7 @@ class Installation {
       const AsOwnerOf owner(directory_);
       TRY(save_file(node::promotion_file(directory_), "0\n", kPublicMode));
     }
+    if (!request_.revocations.empty()) TRY(record_revocations());
     TRY(write_files(request_.files));
     if (restarts_ || TRY(unit_.text()) != request_.unit || !TRY(unit_.status()).is_enabled)
       TRY(unit_.install(request_.unit));
@@ -246,6 +268,7 @@ class Installation {
     const bool restarts = pending_.restarts && (is_activated_ || status.invocation != pending_.invocation);
     // The files come first: if the disk is full, the process is not left stopped.
     TRY(write_files(files));
+    TRY(keep_revocations_in_policy());
     if (!pending_.unit.empty() && TRY(unit_.text()) != pending_.unit) TRY(unit_.install(pending_.unit));
     if (restarts) TRY(unit_.stop());
     for (const InstallRequest& companion : request_.companions) TRY(uninstall_process(layout_, {companion.process}));

@@ -38,7 +38,7 @@ DEPLOY_FIELDS(EnrolledGroup, id, governor, is_sm, key_uri)
 DEPLOY_MESSAGE(EnrolRequest, process, chain_id, organisation, address, authority, time_ms, groups, encryption)
 DEPLOY_MESSAGE(CertifyRequest, process, key_file, name, is_sm)
 DEPLOY_MESSAGE(InstallRequest, process, record, files, unit, restarts, is_rollback, watch_seconds, ready_seconds,
-               displaced, companions, encryption, writable_directories, takes_over, leaves_pair)
+               displaced, companions, encryption, writable_directories, takes_over, leaves_pair, revocations)
 DEPLOY_MESSAGE(UninstallRequest, process)
 DEPLOY_MESSAGE(JoinRequest, process, genesis)
 DEPLOY_MESSAGE(AddGroupRequest, process, genesis, key_group)

@@ -22,7 +22,8 @@ namespace hanse::deploy {
 
 constexpr int kProtocol = 1;
 // An older agent would ignore the fields for key protection, takeovers, added groups and standbys.
-constexpr int kAgentLevel = 1;
+constexpr int kProductionAgentLevel = 1;
+constexpr int kAgentLevel = 2;  // An older agent would ignore InstallRequest::revocations.
 constexpr std::string_view kGreeting = "hanse-deploy agent";
 constexpr std::size_t kMessageBytesMax = 64u << 20;
 constexpr unsigned kEncryptionSecondsMax = 7 * 86'400;  // Encrypting a ledger rewrites all of it.
@@ -221,6 +222,7 @@ struct InstallRequest {
   std::vector<std::string> writable_directories = {};  // Missing ones are created.
   bool takes_over = false;                             // The node was installed by hand, and may run outside its unit.
   bool leaves_pair = false;                            // The node is the primary, and its standby has been removed.
+  std::string revocations = {};  // It is merged into the process's record (node::revocations_text()).
 };
 
 // Stops a process and removes its unit and record. Its directory is kept, except for the key of its site link.

@@ -91,7 +91,7 @@ void refuse(const Context& context, Step& step, const std::string& reason) {
 
 std::string agent_obstacle(const Context& context, const std::string& host) {
   const HostObservation& observed = context.hosts.at(host);
-  if (!observed.has_agent || !observed.error.empty() || observed.state.agent_level >= kAgentLevel) return "";
+  if (!observed.has_agent || !observed.error.empty() || observed.state.agent_level >= kProductionAgentLevel) return "";
   return fmt::format("the release on {} is too old for this change; run `hanse deploy upgrade` first", host);
 }
 

@@ -55,7 +55,7 @@ void block_process(const std::string& process, std::string error, Plan& plan);
 // Refuses the step, or notes the reason in its details if the plan is forced.
 void refuse(const Context& context, Step& step, const std::string& reason);
 
-// Returns why the host's agent cannot carry out requests of kAgentLevel, or an empty string.
+// Returns why the host's agent cannot carry out requests of kProductionAgentLevel, or an empty string.
 std::string agent_obstacle(const Context& context, const std::string& host);
 // Refuses the step for that reason, even if the plan is forced.
 void require_current_agent(const Context& context, const std::string& host, Step& step);

@@ -21,6 +21,7 @@
 #include "apps/deploy/plan/site_steps.hpp"
 #include "apps/deploy/plan/standby_steps.hpp"
 #include "apps/deploy/plan/takeover.hpp"
+#include "node/folder/revocation_record.hpp"
 
 namespace hanse::deploy {
 namespace {
@@ -153,6 +154,7 @@ ObserveRequest observe_request(const Deployment& deployment, const Host& host) {
     if (process.host != host.name) continue;
     ProcessQuery& query = request.processes[process.name];
     query.monitoring = process.monitoring;
+    query.files.emplace_back(node::kRevokedNamesFile);
     for (const auto& [path, content] : process.files) query.files.push_back(path);
     for (const auto& [path, authority] : process.authority_files) query.files.push_back(path);
     for (const CertificateSpec& certificate : process.certificates) {

@@ -6,95 +6,85 @@
 
 #include <algorithm>
 
-#include "access/auth/policy/api_key.hpp"
 #include "access/auth/policy/policy_file.hpp"
-#include "admin/layout/deployment_directory.hpp"
 #include "apps/deploy/plan/process_files.hpp"
-#include "base/hex.hpp"
 #include "base/split.hpp"
-#include "base/text_encoding.hpp"
 #include "crypto/x509/x509_revocation.hpp"
 #include "node/folder/config_edit.hpp"
 #include "node/folder/node_config.hpp"
+#include "node/folder/revocation_record.hpp"
 
 namespace hanse::deploy {
 namespace {
 
-using Names = std::set<std::string>;
-using Credentials = std::map<std::string, TimeMs>;  // the expiry of each, by name
+using Names = node::RevocationNames;
 
-// The clients, nodes and credentials that a process's files revoke or accept.
+// What a process's files revoke or accept.
 struct AccessRules {
-  std::string policy_path;            // empty without a policy
-  std::optional<std::string> policy;  // unset if the file is missing or invalid
-  Names revoked;
-  Credentials listed, accepted;  // The credentials of revoked clients are listed, but not accepted.
+  std::string policy_path;  // empty without a policy
+  std::string policy_digest = {};
+  std::optional<auth::Policy> policy = {};  // unset if the file is missing or invalid
+  Names revoked = {};
 };
-
-void add_policy_rules(const auth::Policy& policy, AccessRules& rules) {
-  for (const auto& [name, client] : policy.clients) {
-    Credentials own;
-    for (const auth::KeyEntry& key : client.keys) own["key:" + auth::key_id(key.hash)] = key.expires_ms;
-    for (const std::string& certificate : client.certificates) own["certificate:" + certificate] = auth::kNeverMs;
-    rules.listed.insert(own.begin(), own.end());
-    if (client.is_revoked) rules.revoked.insert("client:" + name);
-    else rules.accepted.merge(own);
-  }
-  for (const auth::IssuerEntry& issuer : policy.issuers)
-    for (const std::string& id : issuer.denied)
-      rules.revoked.insert(fmt::format("token:{}/{}", issuer.settings.name, id));
-  if (policy.wallet)
-    for (const Address& account : policy.wallet->denied) rules.revoked.insert("account:" + to_hex0x(account));
-}
 
 AccessRules access_rules_in(const Files& files) {
   Settings settings = settings_among(files);
   AccessRules rules{.policy_path = settings["rpc.access_policy"]};
   if (const std::string& denied = settings["p2p.deny"]; !denied.empty()) {
     const auto config = node::parse_node_config(files.at(kConfigFile), "node");
-    for (const std::string& entry : config ? config->gateway.deny : split_list(denied))
-      if (const auto id = fixed_from_hex<NodeId::kSize>(entry)) rules.revoked.insert("node:" + to_hex(*id));
+    rules.revoked = node::revoked_by_deny_list(config ? config->gateway.deny : split_list(denied));
   }
   if (!files.contains(rules.policy_path)) return rules;
   auth::PolicyFiles texts{rules.policy_path, files.at(rules.policy_path)};
   for (const auto& [path, text] : files) texts.named_files.emplace_back(path.substr(path.find('/') + 1), text);
-  const auto policy = auth::parse_policy(texts);
+  auto policy = auth::parse_policy(texts);
   if (!policy) return rules;
-  rules.policy = std::move(texts.text);
-  add_policy_rules(*policy, rules);
+  rules.policy_digest = content_digest(texts.text);
+  rules.revoked.merge(node::revoked_by_policy(*policy));
+  rules.policy = std::move(*policy);
   return rules;
 }
 
-// Returns the credentials of `some` that `others` lacks or lets expire earlier.
-Names credentials_beyond(const Credentials& some, const Credentials& others) {
-  Names names;
-  for (const auto& [name, expires_ms] : some)
-    if (!others.contains(name) || others.at(name) < expires_ms) names.insert(name);
-  return names;
+// Where the agent is too old to write the record, the directory's history has these lines instead.
+std::string deletion_prefix(const Process& process) { return fmt::format("deleted {} ", process.name); }
+
+std::string deletion_line(const Process& process, const std::string& name) {
+  return deletion_prefix(process) + name.substr(0, name.find(" until "));
 }
 
-std::string deletion_line(const Process& process, const std::string& credential) {
-  return printable(fmt::format("deleted {} {}", process.name, credential));
+node::Revocations record_of(const Context& context, const Process& process, const AccessRules& current) {
+  const Files& files = context.state_of(process).files;
+  const auto saved = files.find(node::kRevokedNamesFile);
+  node::Revocations record = node::parse_revocations(saved == files.end() ? "" : saved->second);
+  const std::string prefix = deletion_prefix(process);
+  const Names accepted = node::withdrawn_credentials(current.policy.value_or(auth::Policy()), {});
+  for (const std::string& line : context.local.history)
+    if (current.policy && line.starts_with(prefix) && !accepted.contains(line.substr(prefix.size())))
+      record.changes.try_emplace(line.substr(prefix.size()), 1);
+  record.revoke(current.revoked);
+  return record;
 }
 
-Names undone_revocations(const Context& context, const Process& process, const AccessRules& current,
-                         const AccessRules& wanted) {
-  const auto in_history = [&](const std::string& line) { return std::ranges::count(context.local.history, line) > 0; };
-  Names names;
-  std::ranges::set_difference(current.revoked, wanted.revoked, std::inserter(names, names.end()));
-  if (current.policy_path.empty()) return names;
-  if (wanted.policy_path.empty()) names.insert("policy");
+Names undone_by_step(const Context& context, const Process& process, const AccessRules& current,
+                     const AccessRules& wanted, node::Revocations record) {
+  Names names, must_stay = record.names("node:");
+  for (const std::string& name : current.revoked)
+    if (!name.starts_with("key:") && !name.starts_with("certificate:")) must_stay.insert(name);
+  std::ranges::set_difference(must_stay, wanted.revoked, std::inserter(names, names.end()));
+  if (!current.policy_path.empty() && wanted.policy_path.empty()) names.insert("policy");
   if (!wanted.policy) return names;
-  if (!current.policy) {
-    // What a damaged file has revoked is unknown, so only the policy that was applied may take its place.
-    const auto& digests = context.state_of(process).record.digests;
-    const auto applied = digests.find(current.policy_path);
-    if (applied == digests.end() || applied->second != content_digest(*wanted.policy)) names.insert("policy");
-    return names;
-  }
-  const bool is_known = in_history(admin::policy_history_line(*current.policy));
-  for (const std::string& name : credentials_beyond(wanted.accepted, current.listed))
-    if (!is_known || in_history(deletion_line(process, name))) names.insert(name);
+  const auto& digests = context.state_of(process).record.digests;
+  const std::string applied = digests.contains(current.policy_path) ? digests.at(current.policy_path) : "";
+  // What a damaged file has revoked is unknown, so only the policy that was applied may take its place.
+  if (!current.policy_path.empty() && !current.policy && applied != wanted.policy_digest) names.insert("policy");
+  // An edit by hand or from an unknown copy of the directory may have deleted a credential without recording it.
+  const auto in_history = [&](const std::string& line) { return std::ranges::count(context.local.history, line) > 0; };
+  const bool is_known = (applied == current.policy_digest || context.state_of(process).is_interrupted) &&
+                        in_history(context.hosts.at(process.host).state.revision);
+  for (const std::string& name :
+       current.policy ? node::withdrawn_credentials(*wanted.policy, *current.policy) : Names())
+    if (!is_known || in_history(deletion_line(process, name))) record.revoke({name});
+  names.merge(node::undone_revocations(*wanted.policy, record));
   return names;
 }
 
@@ -140,8 +130,10 @@ void guard_revocations(const Context& context, const Process& process, Step& ste
   guard_revoked_keys(context, process, step, plan);
   const AccessRules current = access_rules_in(context.state_of(process).files);
   const AccessRules wanted = access_rules_in(step.install.files);
+  node::Revocations record = record_of(context, process, current);
+  const Names undone = undone_by_step(context, process, current, wanted, record);
   std::vector<std::string> missing;
-  for (const std::string& name : undone_revocations(context, process, current, wanted))
+  for (const std::string& name : undone)
     if (std::ranges::count(context.options.lifted, name) > 0) step.details.push_back("lift the revocation " + name);
     else missing.push_back(fmt::format("--accept 'lift:{}'", name));
   if (!missing.empty())
@@ -150,9 +142,15 @@ void guard_revocations(const Context& context, const Process& process, Step& ste
                               "{}; see docs/operate/runbooks/deployment.md#apply-would-undo-a-revocation",
                               process.name, fmt::join(missing, " ")),
                   plan);
-  if (wanted.policy) step.history.push_back(admin::policy_history_line(*wanted.policy));
-  for (const std::string& name : credentials_beyond(current.listed, wanted.listed))
-    step.history.push_back(deletion_line(process, name));
+  if (missing.empty()) record.lift(undone, wanted.policy.value_or(auth::Policy()));
+  const Names withdrawn =
+      current.policy && wanted.policy ? node::withdrawn_credentials(*current.policy, *wanted.policy) : Names();
+  record.revoke(withdrawn);
+  record.revoke(wanted.revoked);
+  step.install.revocations = node::revocations_text(record);
+  if (context.hosts.at(process.host).state.agent_level < kAgentLevel)
+    for (const std::string& name : withdrawn)
+      if (!wanted.revoked.contains(name)) step.history.push_back(deletion_line(process, name));
 }
 
 std::optional<Step> plan_revocations_alone(const Context& context, const Process& process, const Step& whole) {
@@ -180,7 +178,8 @@ std::optional<Step> plan_revocations_alone(const Context& context, const Process
                   .record = state.record,
                   .files = std::move(files),
                   .unit = state.unit,
-                  .ready_seconds = whole.install.ready_seconds};
+                  .ready_seconds = whole.install.ready_seconds,
+                  .revocations = whole.install.revocations};
   step.install.record.digests.clear();
   step.history = whole.history;
   return step;

@@ -103,6 +103,31 @@ TEST_F(TwoHosts, TellADeletedKeyFromANewOne) {
   EXPECT_PRED_FORMAT2(IsSubstring, "--accept 'lift:key:aaaa", errors()) << "the whole directory was restored";
 }
 
+TEST_F(TwoHosts, RememberADeletedKeyInTheHistoryUntilTheAgentCanRecordIt) {
+  for (auto& [name, host] : hosts) host.state.agent_level = kProductionAgentLevel;
+  set_policy(client_text("payments", 'b'));
+  ASSERT_EQ(apply().size(), 2u);
+  for (auto& [name, host] : hosts) host.state.agent_level = kAgentLevel;
+  set_policy(client_text("payments", 'b') + client_text("billing", 'c'));
+  ASSERT_EQ(apply().size(), 2u);
+  EXPECT_EQ(std::erase_if(local.history, [](const std::string& line) { return line.starts_with("deleted "); }), 2u);
+  set_policy(client_text("payments", 'a'));
+  EXPECT_PRED_FORMAT2(IsSubstring, "--accept 'lift:key:aaaa", errors());
+}
+
+TEST_F(TwoHosts, ConsultTheRecordOfEachProcess) {
+  set_policy(client_text("payments", 'a') + "certificates = ca/payments\n" +
+             "[issuer idp]\nissuer = https://idp.example\naudience = x\ndefault_role = app\n");
+  for (const std::string& name : Texts{"client:payments", "key:aaaaaaaa", "certificate:ca/payments", "token:idp/eve",
+                                       "node:" + std::string(128, 'c')}) {
+    state("node1").files[node::kRevokedNamesFile] = node::revocations_text({{{name, 1}}});
+    EXPECT_PRED_FORMAT2(IsSubstring, fmt::format("--accept 'lift:{}'", name), errors());
+    options.lifted = {name};
+  }
+  ASSERT_EQ(apply().size(), 2u);
+  EXPECT_EQ(node::parse_revocations(state("node1").files[node::kRevokedNamesFile]).names(), node::RevocationNames());
+}
+
 TEST_F(TwoHosts, KeepTheExpiryOfARotatedKey) {
   set_policy(client_text("payments", 'a', " until 2020-01-01T00:00:00Z"));
   ASSERT_EQ(apply().size(), 2u);

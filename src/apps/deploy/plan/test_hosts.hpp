@@ -16,6 +16,7 @@
 #include "base/hex.hpp"
 #include "base/temporary_folder.hpp"
 #include "base/utc_time.hpp"
+#include "node/folder/revocation_record.hpp"
 
 namespace hanse::deploy {
 
@@ -161,6 +162,9 @@ class TestHosts {
     process.record.previous_release =
         previous.release == process.record.release ? previous.previous_release : previous.release;
     if (step.install.is_rollback) process.record.previous_release.clear();
+    node::Revocations revoked = node::parse_revocations(process.files[node::kRevokedNamesFile]);
+    if (hosts[step.host].state.agent_level == kAgentLevel)
+      revoked.merge(node::parse_revocations(step.install.revocations));
     process.files = step.install.files;
     for (const CertificateSpec& spec : step.certificates) {
       const auto validity = x509::Validity::days(deployment.certificate_days);
@@ -168,6 +172,7 @@ class TestHosts {
       process.certified_keys.insert(spec.file);
     }
     for (const auto& [path, content] : process.files) process.record.digests[path] = content_digest(content);
+    if (!revoked.changes.empty()) process.files[node::kRevokedNamesFile] = node::revocations_text(revoked);
     process.unit = step.install.unit;
     process.record.unit_digest = content_digest(process.unit);
     process.running_release = process.record.release;
