@@ -182,6 +182,7 @@ hanse_scenario(all services --stages sessions,nodes,mistakes,mixed --txs 6000 --
 hanse_scenario(all max/kills --stages kills --rounds 12 --txs 1000 ${light_load})
 hanse_scenario(all tikv/faults --stages faults ${light_load})
 hanse_scenario(all tikv/rest --skip faults,move,alone,members ${light_load})
+hanse_scenario(all revocation --stages single)
 hanse_scenario(all standby)
 hanse_scenario(all standby-catch-up)
 hanse_scenario(all etcd)
