@@ -117,6 +117,7 @@ async function revocation(site) {
 
     const denied = 'ab'.repeat(64);
     editFile(join(away, 'config.ini'), setKey('deny', denied));
+    process.kill(pidOf({ folder: away }), 'SIGHUP');
     chain.start();
     await until('the old primary gets the edit that it missed', 60_000, () => read(node, 'config.ini').includes(denied));
     chain.run('certificate', 'revoke', chain.dir, 'second');

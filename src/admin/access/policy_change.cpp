@@ -268,7 +268,8 @@ Result<PolicyReport> run_policy_change(const PolicyCommand& command, const Polic
     else if (holder.has_policy() || !holder.rpc.web3_cert_file.empty() || command.verb == "lift")
       signal_policy_holder(holder, !plan.ineffective.contains(holder.process.folder), rollout, report.steps);
   wait_for_policies(rollout, command.folder, report);
-  if (is_revocation && rollout.has_gaps) report.is_complete = false;
+  const bool must_confirm = is_revocation || plan.revokes;
+  if (must_confirm && rollout.has_gaps) report.is_complete = false;
   report_unapplied_settings(holders, command.verb == "reload", report);
   if (approval)
     report.steps.next.push_back(fmt::format(
@@ -276,7 +277,7 @@ Result<PolicyReport> run_policy_change(const PolicyCommand& command, const Polic
   journal.finish();
   for (const PolicyHolder& holder : holders)
     if (!is_deployment && holder.has_policy() && !confirm_remote_access_files(holder.process.folder, report.steps) &&
-        is_revocation)
+        must_confirm)
       report.is_complete = false;
   return report;
 }

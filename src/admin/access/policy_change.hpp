@@ -24,6 +24,7 @@ struct PolicyCommand {
 // What a command will write. Nothing is written while it plans.
 struct PolicyPlan {
   bool is_resumed = false;  // The same command was interrupted after it had written its files.
+  bool revokes = false;     // It is incomplete unless every process confirms it, like the command "revoke".
   node::FileWrites files;
   std::map<std::string, std::string> originals;  // The bytes that each edited file had when it was read.
   std::map<std::string, std::string> summaries;  // For the audit log, by the directory of each changed holder.

@@ -296,6 +296,12 @@ std::size_t note_web3_tls(const PolicyHolders& holders, CertificateReport& repor
   return count;
 }
 
+bool has_unrecorded_revocations(const PolicyHolder& holder) {
+  const auto record = node::read_revocations(holder.process.folder);
+  const node::Revocations in_policy = node::revoked_by_files({.policy_file = holder.rpc.access_policy_file});
+  return !record || !std::ranges::includes(record->names(), in_policy.names());
+}
+
 Result<void> check_client_name(const std::string& name) {
   if (name.starts_with(auth::kApiKeyPrefix))
     return fail(Code::bad_request, "NAME looks like an API key; pass the client's name from `hanse client list`");
@@ -327,6 +333,7 @@ Result<PolicyReport> reload_policy(const std::string& folder) {
   };
   bool is_tls_valid = true;
   auto report = run_policy_change({folder, "reload"}, [&](PolicyHolders& holders, PolicyPlan& plan) -> Result<void> {
+    plan.revokes = std::ranges::any_of(holders, has_unrecorded_revocations);
     const std::size_t tls_count = note_web3_tls(holders, plan.report, is_tls_valid);
     if (tls_count == 0 || check_has_policy(folder, holders)) TRY(edit_policies(folder, holders, editor, plan));
     return {};
@@ -372,6 +379,7 @@ Result<ClientReport> rotate_client_key(const ClientRequest& request, TimeMs now_
       edits.push_back({"client " + request.name, "keys", keys_text(keys)});
       return summary;
     };
+    plan.revokes = overlap_ms == 0;
     return edit_client(request, holders, edit, plan);
   };
   return run_with_new_key("rotate", request, now_ms, planner);
