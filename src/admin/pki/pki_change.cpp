@@ -60,7 +60,8 @@ Result<AffectedNodes> load_affected_nodes(const PkiChange& command) {
   // Without a node, nothing shows whether a quorum is at risk.
   if (nodes.loaded.empty() && !nodes.damaged.empty() && (command.needs_nodes || !command.force)) {
     const Error& error = nodes.damaged.begin()->second;
-    return fail(error, "{}{}", error.text, command.needs_nodes ? "" : "; fix this, or add --accept outage to revoke without checking the quorum");
+    return fail(error, "{}{}", error.text,
+                command.needs_nodes ? "" : "; fix this, or add --accept outage to revoke without checking the quorum");
   }
   return nodes;
 }
