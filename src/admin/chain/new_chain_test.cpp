@@ -76,6 +76,17 @@ TEST(ChainFiles, ANodeMoreShowsClientsItsOwnCertificate) {
   EXPECT_EQ(x509::load_certificate(served_rpc(node::load_node_config(*another).value()).cert_file)->name, "node4");
 }
 
+TEST(ChainFiles, ANewNodeInheritsNoArchiveOrRetention) {
+  const Folder folder;
+  ASSERT_TRUE(write_chain(two_groups(), folder.chain()));
+  node::NodeConfig first = node::load_node_config(folder.chain() + "/node0").value();
+  first.archive = {.directory = (folder.path() / "archive").string(), .keep_blocks = 5000};
+  std::ofstream(first.folder + "/config.ini") << to_text(first);
+  const auto added = write_new_node(folder.chain());
+  ASSERT_TRUE(added) << added.error().text;
+  EXPECT_EQ(node::load_node_config(*added).value().archive, node::ArchiveConfig());
+}
+
 TEST(ChainFiles, RulesAreChosenForAllGroups) {
   for (const bool native : {false, true}) {
     const Folder folder;

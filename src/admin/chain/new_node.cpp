@@ -87,6 +87,7 @@ Result<node::NodeConfig> config_for(const Configs& nodes, const node::NodeConfig
   own.failover = {};
   own.executors = {};
   own.tikv = {};
+  own.archive = {};  // An archive has one writer, and a new node may be added to keep all blocks.
   if (own.storage == node::StorageEngine::tikv) own.storage = node::StorageEngine::rocksdb;
   own.name = name_beside(model, fs::path(folder).filename().string());
   for (node::GroupFolder& group : own.groups)
