@@ -76,14 +76,22 @@ Result<std::string> choose_protocols(const node::NodeConfig& node, const std::st
   return 2 * twin_count == all.size() && node.gateway.protocols.empty() ? "tlcp, tls" : "";
 }
 
-// Returns the address in the node's request, or else its listen address. The result is empty for a wildcard address.
-std::string p2p_address(const node::NodeConfig& node) {
-  const gateway::GatewayConfig& p2p = node.gateway;
+// Returns the address in the node's request, which is not updated when the node moves, or an empty string.
+std::string requested_address(const node::NodeConfig& node) {
   const auto saved = read_small_file(fmt::format("{}/../{}.request", node.folder, node.name));
   const auto request = saved ? read_request(*saved, node.name) : pass(saved);
-  if (request) return request->address;
-  return net::reachable_host(p2p.listen_host) == p2p.listen_host ? net::to_text({p2p.listen_host, p2p.listen_port})
-                                                                 : "";
+  return request ? request->address : "";
+}
+
+// Returns the node's listen address, unless that is a wildcard or the request has a DNS name, which moves with the
+// node.
+std::string p2p_address(const node::NodeConfig& node) {
+  const gateway::GatewayConfig& p2p = node.gateway;
+  std::string requested = requested_address(node);
+  const bool is_dns_name = requested.find_first_not_of("0123456789.:") != requested.npos &&
+                           !requested.starts_with('[') && !requested.starts_with("localhost:");
+  if (is_dns_name || net::reachable_host(p2p.listen_host) != p2p.listen_host) return requested;
+  return net::to_text({p2p.listen_host, p2p.listen_port});
 }
 
 // A site has an address for each gateway. One that listens on all addresses is reached at the node's host.
@@ -137,7 +145,7 @@ Result<void> enter(const node::NodeConfig& node, const Invitation& chain, Certif
   change.write(net::revocation_file(node.gateway.ca_file), lists, kPublicMode);
   const auto protocols = TRY(choose_protocols(node, authorities));
   std::vector<std::string> others = chain.peers;
-  std::erase(others, p2p_address(node));
+  for (const std::string& own : {p2p_address(node), requested_address(node)}) std::erase(others, own);
   return set_peers(node, others, change, protocols);
 }
 
@@ -217,7 +225,9 @@ Result<CertificateReport> enter_chain(const std::string& folder, const Invitatio
                         });
 }
 
-Result<Invitation> invite(const std::string& folder, const std::vector<std::string>& groups) {
+Result<Invitation> invite(const std::string& folder, const std::vector<std::string>& groups,
+                          const std::vector<std::string>& peers) {
+  for (const std::string& address : peers) TRY(net::parse_host_port(address));
   const auto nodes = TRY(nodes_in(folder));
   auto invited = TRY(invited_groups(nodes, groups));
   Invitation chain{.groups = std::move(invited), .authorities = {}, .peers = {}};
@@ -233,8 +243,9 @@ Result<Invitation> invite(const std::string& folder, const std::vector<std::stri
       for (const std::string& address : addresses)
         if (!address.empty() && std::ranges::count(chain.peers, address) == 0) chain.peers.push_back(address);
   }
+  if (!peers.empty()) chain.peers = peers;
   if (chain.peers.empty())
-    return fail(Code::bad_config, "{} lists no node address that other organisations can reach; add one to [p2p] peers",
+    return fail(Code::bad_config, "{} lists no node address that other organisations can reach; pass one with --peer",
                 config_file(nodes.front()));
   chain.revocation_lists = TRY(collect_revocation_lists(nodes, chain.authorities));
   return chain;

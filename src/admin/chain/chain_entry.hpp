@@ -15,9 +15,10 @@ namespace hanse::admin {
 // bad_config, wrong_genesis, io. The requests of `founders` supply the names of their governors.
 Result<CertificateReport> enter_chain(const std::string& folder, const Invitation& chain, bool force = false,
                                       std::span<const NodeRequest> founders = {});
-// Returns an invitation to `groups`, or by default to the groups with which the chain was created. Errors: bad_config
-// (no address to give), group_not_found, io.
-Result<Invitation> invite(const std::string& folder, const std::vector<std::string>& groups = {});
+// Returns an invitation to `groups`, or by default to the groups with which the chain was created. It lists `peers`, or
+// by default the nodes and their peers. Errors: bad_config (no address to give), group_not_found, io.
+Result<Invitation> invite(const std::string& folder, const std::vector<std::string>& groups = {},
+                          const std::vector<std::string>& peers = {});
 
 // Makes the directory's nodes also accept and dial the newcomer. Running nodes reload their CAs immediately. Errors:
 // io, bad_certificate.

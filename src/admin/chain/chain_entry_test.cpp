@@ -56,6 +56,32 @@ TEST(ChainEntry, GivesEachNodeWhatItNeeds) {
   }
 }
 
+void set_listen_host(node::NodeConfig config, const std::string& host) {
+  config.gateway.listen_host = host;
+  std::ofstream(config.folder + "/config.ini") << to_text(config);
+}
+
+TEST(ChainEntry, AnInvitationHasTheAddressToWhichANodeHasMoved) {
+  const TwoBanks banks;
+  const node::NodeConfig config = banks.nodes("bank-a").front().config;
+  set_listen_host(config, "127.0.0.2");
+  const std::vector expected{banks.chain.peers[1], fmt::format("127.0.0.2:{}", config.gateway.listen_port)};
+  EXPECT_EQ(invite(banks.folder("bank-a"), {}).value().peers, expected);
+}
+
+TEST(ChainEntry, AnInvitationHasTheRequestedAddressOfANodeThatListensEverywhere) {
+  const TwoBanks banks;
+  set_listen_host(banks.nodes("bank-a").front().config, "0.0.0.0");
+  EXPECT_EQ(invite(banks.folder("bank-a"), {}).value().peers.back(), banks.chain.peers[0]);
+}
+
+TEST(ChainEntry, AnInvitationHasOnlyThePeersThatAreNamed) {
+  const TwoBanks banks;
+  const std::vector<std::string> peers{"node.example:30300"};
+  EXPECT_EQ(invite(banks.folder("bank-a"), {}, peers).value().peers, peers);
+  EXPECT_FALSE(invite(banks.folder("bank-a"), {}, {"node.example"}));
+}
+
 TEST(ChainEntry, NoSecretLeavesAnOrganisation) {
   TestOrganisations all;
   const std::string text = read_small_file(all.request("bank-a")).value();

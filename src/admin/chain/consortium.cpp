@@ -90,8 +90,8 @@ Result<AssembledChain> assemble_chain(const AssembleRequest& options) {
 }
 
 Result<Invitation> write_invitation(const std::string& folder, const std::vector<std::string>& groups,
-                                    const std::string& file) {
-  auto chain = TRY(invite(folder, groups));
+                                    const std::string& file, const std::vector<std::string>& peers) {
+  auto chain = TRY(invite(folder, groups, peers));
   TRY(write_small_file(file, to_text(chain), kPublicMode));
   return chain;
 }

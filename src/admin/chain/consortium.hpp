@@ -49,7 +49,7 @@ Result<AssembledChain> assemble_chain(const AssembleRequest& options);
 
 // Writes the result of invite() to `file`.
 Result<Invitation> write_invitation(const std::string& folder, const std::vector<std::string>& groups,
-                                    const std::string& file);
+                                    const std::string& file, const std::vector<std::string>& peers);
 
 struct JoinedChain {
   Invitation chain;

@@ -56,18 +56,19 @@ Result<Answer> chain_assemble(const AssembleRequest& options) {
 
 struct InvitationOptions {
   std::string folder, file;
-  std::vector<std::string> groups;
+  std::vector<std::string> groups, peers;
   bool force = false;
 };
 
 Result<Answer> chain_invite(const InvitationOptions& options) {
-  const Invitation chain = TRY(write_invitation(options.folder, options.groups, options.file));
+  const Invitation chain = TRY(write_invitation(options.folder, options.groups, options.file, options.peers));
   JsonWriter json;
   json.begin_object().key("file").text(options.file);
   write_groups(json, chain);
   return Answer{fmt::format("{}: contains no keys, but discloses the members and settings of these groups (select "
-                            "others with --group). Compare the fingerprints with the new member by phone:\n{}",
-                            options.file, groups_text(chain)),
+                            "others with --group). Compare the fingerprints with the new member by phone:\n{}"
+                            "The new member will connect to {} (choose other addresses with --peer)",
+                            options.file, groups_text(chain), fmt::join(chain.peers, ", ")),
                 json.end_object().take()};
 }
 
@@ -108,8 +109,13 @@ void add_chain_assemble(Commands& commands, Command& chain) {
     made.add_option("FILE", other->file, file)->required();
     return made;
   };
-  add("invite", "write an invitation file for a new organisation", "hanse chain invite /tmp/bank-a chain0.invitation",
-      "file to create", chain_invite)
+  Command& invite = add("invite", "write an invitation file for a new organisation",
+                        "hanse chain invite /tmp/bank-a chain0.invitation", "file to create", chain_invite);
+  invite
+      .add_option("--peer", other->peers,
+                  "HOST:PORT at which the new member reaches a node; repeatable (default: your nodes and their peers)")
+      ->allow_extra_args(false);
+  invite
       .add_option("--group", other->groups,
                   "group to invite the organisation to; repeatable (default: the chain's initial groups)")
       ->allow_extra_args(false);
