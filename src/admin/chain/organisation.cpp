@@ -43,7 +43,11 @@ Result<std::size_t> next_index(const std::string& folder, std::size_t index) {
   for (; fs::exists(fs::path(folder) / node_name(index), failed); ++index)
     for (const auto& group : fs::directory_iterator(fs::path(folder) / node_name(index) / "groups", failed))
       if (fs::exists(group.path() / "genesis", failed))
-        return fail(Code::in_use, "{} has already joined a chain; add a node with `hanse node add {}`", folder, folder);
+        return fail(Code::in_use,
+                    "{0} has already joined a chain; add a node with `hanse node add {0}`. If none of its nodes is a "
+                    "running member, repeat this command with a higher --index, and see "
+                    "docs/operate/multi-org-network.md#replace-your-only-node",
+                    folder);
   return index;
 }
 

@@ -63,7 +63,10 @@ Result<net::ServerUrl> url_of_another(const std::vector<LocalNode>& nodes, const
     if (!subject.local || site_of(subject.local->folder) != site_of(node.folder)) break;
   }
   if (!found)
-    return fail(Code::unreachable, "no local node is running group {}; start one with `hanse chain start`", group);
+    return fail(Code::unreachable,
+                "no local node is running group {}; start one with `hanse chain start`. If none of them is a member, "
+                "see docs/operate/multi-org-network.md#replace-your-only-node",
+                group);
   return *found;
 }
 

@@ -1,10 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
+#include "admin/governance/key_replacement.hpp"
 #include "admin/governance/membership.hpp"
 #include "admin/process/quorum_check.hpp"
 #include "base/hex.hpp"
 #include "cli/chain/chain_options.hpp"
 #include "cli/parser/risks.hpp"
+#include "cli/pki/report_output.hpp"
 #include "codec/json_writer.hpp"
 
 namespace hanse::cli {
@@ -23,6 +25,10 @@ std::string membership_text(const MembershipResult& result, const std::string& f
     if (proposal) text += fmt::format("  {}\n", proposal->votes);
   }
   if (!result.is_decided()) text += fmt::format("Governors vote with `hanse proposal vote {} ID`.\n", folder);
+  if (result.step == Step::leave)
+    text +=
+        "Removal takes no vote from a governor key. If the node's keys were stolen, see "
+        "docs/operate/runbooks/network.md#stolen-node-key\n";
   if (result.has_remote_standby)
     text += "The node's standby is on another machine. Stop it there with `hanse chain stop`.\n";
   if (!result.unstarted_folder.empty())
@@ -46,6 +52,28 @@ std::string membership_json(const MembershipResult& result) {
     json.end_object();
   }
   return json.end_array().end_object().take();
+}
+
+Result<Answer> node_replace_keys(const KeyReplacementRequest& request) {
+  const auto [report, is_finished] = TRY(replace_node_keys(request));
+  Answer answer{
+      is_finished ? "the keys are replaced" : "NOT FINISHED: follow the steps below, then run this command again",
+      fmt::format(R"({{"finished":{}}})", is_finished), is_finished ? kDone : kFailed};
+  append_report(report, answer);
+  return answer;
+}
+
+void add_node_replace_keys(Commands& commands, Command& node) {
+  auto request = std::make_shared<KeyReplacementRequest>();
+  Command& app = commands.add(
+      node, "replace-keys", "replace a node's node key, TLS key and governor key; exits with 1 until it has finished",
+      "hanse node replace-keys /tmp/chain/node2", [request](Format) { return node_replace_keys(*request); });
+  app.add_option("DIR", request->folder, "node directory")->required();
+  app.add_option(
+      "--from", request->from,
+      "account that proposes the change (default: the governor keys in the chain or organisation directory)");
+  app.add_option("--accounts", request->accounts, "directory containing account keys")->capture_default_str();
+  app.add_option("--password-file", request->password_file, "file containing the password of an encrypted CA key");
 }
 
 }  // namespace
@@ -100,6 +128,7 @@ void add_node_members(Commands& commands, Command& node) {
             [](const MembershipRequest& each) { return change_membership(each, Step::observe); });
   add_named("remove", "remove a node from the chain and stop it; its directory is kept",
             [](const MembershipRequest& each) { return change_membership(each, Step::leave); });
+  add_node_replace_keys(commands, node);
 }
 
 }  // namespace hanse::cli
