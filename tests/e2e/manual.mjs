@@ -12,15 +12,14 @@
 // The pages use the default ports, so the test runs in its own network namespace. Its PID namespace ensures that no
 // node outlives it.
 import assert from 'node:assert/strict';
-import { spawn } from 'node:child_process';
-import { cpSync, mkdirSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
-import { basename, join, resolve } from 'node:path';
-import { hanse, option, root, rpc, until } from './harness/chain.mjs';
+import { cpSync, readFileSync, symlinkSync } from 'node:fs';
+import { basename, join } from 'node:path';
+import { option, root, rpc, until } from './harness/chain.mjs';
 import { kJavaOptions, withMaven } from './harness/java.mjs';
 import { isInNamespaces, namespacesProblem, rerunInNamespaces } from './harness/namespaces.mjs';
 import { requirePackages } from './harness/npm.mjs';
 import { scenario, skip, skipScript } from './harness/runner.mjs';
+import { kTimeoutMs, linesOf, matches, Shell } from './harness/shell.mjs';
 
 const kPages = [
   { file: 'README.md' },
@@ -45,17 +44,8 @@ const kNpmProjects = ['examples/ethereum', 'examples/fabric', 'examples/fabric/c
 const kServer = /hanse (dev|chaincode run)\b/;
 // These commands only read, and a node that is catching up may need a moment to give the documented result.
 const kRepeatable = /^hanse (chain status|chaincode query) .*$/;
-const kTimeoutMs = option('timeout-ms', 120_000);
-const kInheritedVariable = /^(PATH|\w+SAN_OPTIONS|JAVA_HOME|CARGO_\w+|RUSTUP_\w+)$/;
 
 const read = (...path) => readFileSync(join(...path), 'utf8');
-const linesOf = text => text.split('\n').map(line => line.trim().replace(/\s+/g, ' ')).filter(Boolean);
-
-function matches(output, expected) {
-  const escape = line => line.replace(/[\\^$.*+?()[\]{}|]/g, '\\$&');
-  const toPattern = line => (line === '…' ? '(.*\n)*' : `${escape(line).replaceAll('…', '.*')}\n`);
-  return new RegExp(`^${linesOf(expected).map(toPattern).join('')}$`).test(`${linesOf(output).join('\n')}\n`);
-}
 
 function parseSteps(markdown) {
   const step = /^ *```(?<kind>\w*)\n(?<body>.*?)```(\s*```text\n(?<expected>.*?)```)?|^Press Ctrl-C/gms;
@@ -70,42 +60,18 @@ function withoutCoveredCommands(script) {
   }).join('\n');
 }
 
-/** A reader's terminals, in a temporary directory that is both the checkout and the home directory. */
-class Session {
-  directory = mkdtempSync(join(tmpdir(), 'hanse-manual-'));
+/** A reader's terminals, in a directory that has the examples of a checkout. */
+class Session extends Shell {
   servers = [];
 
   constructor() {
+    super({ MAVEN_OPTS: kJavaOptions.join(' ') });
     const ignored = ['node_modules/', ...linesOf(read(root, 'examples/.gitignore'))];
     const filter = path => !ignored.includes(`${basename(path)}/`);
     cpSync(join(root, 'examples'), join(this.directory, 'examples'), { recursive: true, filter });
     for (const project of kNpmProjects) {
       symlinkSync(join(root, project, 'node_modules'), join(this.directory, project, 'node_modules'));
     }
-    mkdirSync(join(this.directory, 'build/release'), { recursive: true });
-    symlinkSync(resolve(hanse), join(this.directory, 'build/release/hanse'));
-    writeFileSync(join(this.directory, 'shell-state'), 'PATH=~/build/release:$PATH\n');
-  }
-
-  start(script) {
-    const inherited = Object.fromEntries(Object.entries(process.env).filter(([name]) => kInheritedVariable.test(name)));
-    const env = { ...inherited, HOME: this.directory, TMPDIR: this.directory, LANG: 'C.UTF-8', MAVEN_OPTS: kJavaOptions.join(' ') };
-    const lines = ['. ~/shell-state', script, '{ export -p; printf "cd %q" "$PWD"; } >~/shell-state'];
-    const stdio = ['ignore', 'pipe', 'pipe'];
-    const child = spawn('bash', ['-ec', lines.join('\n')], { cwd: this.directory, env, stdio });
-    const job = { script, child, stdout: '', stderr: '', status: undefined };
-    for (const stream of ['stdout', 'stderr']) {
-      child[stream].setEncoding('utf8').on('data', text => { job[stream] += text; });
-    }
-    child.on('close', (code, signal) => { job.status = code ?? signal; });
-    return job;
-  }
-
-  async finish(job, expected = '…') {
-    await until(`${job.script} exits`, kTimeoutMs, () => job.status !== undefined);
-    if (process.argv.includes('--verbose')) console.log(`$ ${job.script}\n${job.stdout}${job.stderr}`);
-    assert.equal(job.status, 0, `${job.script}\nexited with ${job.status}:\n${job.stderr}${job.stdout}`);
-    assert(matches(job.stdout, expected), `${job.script}\nprinted:\n${job.stdout}but the page shows:\n${expected}`);
   }
 
   async startServer(command, expected = '…') {
@@ -137,7 +103,7 @@ class Session {
   async close() {
     for (const job of this.servers) job.child.kill('SIGKILL');
     await this.run('if [ -d mychain ]; then hanse chain stop mychain; fi');
-    rmSync(this.directory, { recursive: true, force: true, maxRetries: 5 });
+    this.remove();
   }
 }
 
