@@ -169,6 +169,7 @@ hanse_scenario(all access --forms air,max --stride 5 --expiry-ms 8000 --close-ms
 hanse_scenario(all confined)
 hanse_scenario(all shell)
 hanse_scenario(all manual)
+hanse_scenario(all runbooks --stages coverage,one-node,several-nodes)
 hanse_scenario(all keys)
 hanse_scenario(all kit/typescript --stages compile,library,typescript)
 hanse_scenario(all builtin-interfaces)

@@ -1,0 +1,28 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+// The sections with commands that no test executes from their text, by reason.
+const sections = (page, ...anchors) => anchors.map(anchor => `${page}#${anchor}`);
+
+export const kNotExecuted = {
+  'It needs hosts with ssh and systemd. deploy.mjs tests its commands, but not from this text.': sections('runbooks/deployment.md',
+    'hosts-are-down', 'a-database-is-damaged', 'an-api-key-has-leaked', 'the-directory-is-out-of-date', 'apply-would-undo-a-revocation'),
+  'It needs an exporter and its destination. export.mjs tests its commands, but not from this text.': sections('runbooks/export.md',
+    'export-lag', 'stopped-exporter'),
+  'It needs a Fabric channel. fabric.mjs tests its commands, but not from this text.': sections('runbooks/fabric.md',
+    'stopped-channel', 'channel-problems', 'forked-orderer', 'diverged-peer', 'chaincode-hangs', 'restore-a-channel'),
+  'It needs services, etcd or TiKV. services.mjs, standby.mjs, etcd.mjs and tikv.mjs test its commands, but not from this text.':
+    sections('runbooks/sites.md', 'service-down', 'executor-failure', 'no-standby', 'no-primary', 'stale-process', 'etcd-errors',
+      'etcd-or-tikv-failure', 'lost-journal', 'tikv-lost-data', 'tikv-is-low-on-space'),
+  'It needs an access policy. access.mjs and backup.mjs test its commands, but not from this text.': [
+    ...sections('runbooks/access.md', 'access-control-problem', 'rejected-client', 'leaked-credential'),
+    'backup-and-archive.md#restore-the-policy-and-the-audit-log'],
+  'It needs a backup schedule. backup.mjs tests its commands, but not from this text.':
+    ['backup-and-archive.md#schedule-backups', 'runbooks/node.md#failing-backups'],
+  'The test cannot cause the fault without changing the machine, or without another binary or a key device.': [
+    ...sections('runbooks/node.md', 'resource-limits', 'low-disk-space', 'version-mismatch'),
+    ...sections('runbooks/consensus.md', 'clock-skew', 'misconduct'), 'runbooks/network.md#key-unavailable'],
+  'Its commands only find the cause, and the remedy is manual or another runbook.': [
+    ...sections('runbooks/consensus.md', 'stalled-group', 'lagging-node', 'non-voting-sealer'),
+    ...sections('runbooks/network.md', 'rejected-connections', 'duplicate-node-key'),
+    ...sections('runbooks/node.md', 'port-in-use', 'interrupted-command')],
+};
