@@ -80,15 +80,17 @@ Result<std::vector<GroupState>> query_groups(Context& context) {
 Result<void> check_replaceable(Context& context) {
   const LocalNode& node = context.node();
   if (node.config.failover.port)
-    return fail(Code::not_supported,
-                "{} has a standby, which shares its keys; remove the standby with `hanse site remove`, and add it again "
-                "afterwards",
-                node.name);
+    return fail(
+        Code::not_supported,
+        "{} has a standby, which shares its keys; remove the standby with `hanse site remove`, and add it again "
+        "afterwards",
+        node.name);
   if (node.config.storage == node::StorageEngine::tikv)
-    return fail(Code::not_supported,
-                "TiKV stores the ledger of {} under its node key; move the ledger to RocksDB with `hanse storage move`, "
-                "and back afterwards",
-                node.name);
+    return fail(
+        Code::not_supported,
+        "TiKV stores the ledger of {} under its node key; move the ledger to RocksDB with `hanse storage move`, "
+        "and back afterwards",
+        node.name);
   for (const node::GroupFolder& group : node.config.groups)
     if (group.status != node::GroupStatus::removed) TRY(load_key_file(group.key_file));
   const auto groups = TRY(query_groups(context));
@@ -147,7 +149,9 @@ Result<NumberedProposal> submit_proposal(const Context& context, GroupState& gro
 
 // Makes the group's next proposal and votes with the local keys. Returns true if it has passed and `group` shows that.
 bool pass_next_proposal(Context& context, GroupState& group, std::span<const NextKey> keys) {
-  const auto pending = [&] { return replacement_arguments(keys, group.members, group.committee.value_or(Committee())); };
+  const auto pending = [&] {
+    return replacement_arguments(keys, group.members, group.committee.value_or(Committee()));
+  };
   const std::vector<std::string> arguments = pending();
   if (!group.committee || arguments.empty()) return false;
   const std::string changes = fmt::format("{}", fmt::join(arguments, " "));
@@ -158,8 +162,8 @@ bool pass_next_proposal(Context& context, GroupState& group, std::span<const Nex
     return false;
   }
   if (!made || made->proposal.status != ProposalStatus::passed) {
-    context.wait_for(fmt::format("have a governor run: hanse proposal new DIR {} --group {}\n  It failed here: {}", changes,
-                                 group.id, made ? text_of(made->proposal.status) : made.error().text));
+    context.wait_for(fmt::format("have a governor run: hanse proposal new DIR {} --group {}\n  It failed here: {}",
+                                 changes, group.id, made ? text_of(made->proposal.status) : made.error().text));
     return false;
   }
   context.result.report.done.push_back(fmt::format("group {}: proposal {} has passed", group.id, made->id));
@@ -193,16 +197,19 @@ Result<bool> switch_keys(Context& context, std::span<const GroupState> groups, s
   for (const NextKey& key : keys) {
     const auto is_own = [&](const GroupState& group) { return key.group != nullptr && key.group->id == group.id; };
     const bool has_own_group = std::ranges::any_of(groups, is_own);
-    const auto blocks = [&](const GroupState& group) { return (!has_own_group || is_own(group)) && group.accepts(key); };
+    const auto blocks = [&](const GroupState& group) {
+      return (!has_own_group || is_own(group)) && group.accepts(key);
+    };
     if (std::ranges::any_of(groups, blocks)) {
       context.result.is_finished = false;
       continue;
     }
     std::ranges::move(plan_key_switch(key), std::back_inserter(files));
     has_new_node_key |= has_own_group;
-    context.result.report.done.push_back(fmt::format(
-        "{}: replaced; the new {}", key.file,
-        key.is_governor ? "account is " + to_hex0x(governor_account(key.next)) : "node ID is " + to_hex(key.next.public_key)));
+    context.result.report.done.push_back(fmt::format("{}: replaced; the new {}", key.file,
+                                                     key.is_governor
+                                                         ? "account is " + to_hex0x(governor_account(key.next))
+                                                         : "node ID is " + to_hex(key.next.public_key)));
     if (key.group != nullptr && !has_own_group)
       context.result.report.next.push_back(
           fmt::format("group {} is removed here; if the old node ID is still a member, have its governors run: hanse "
@@ -230,7 +237,8 @@ Result<void> rejoin_groups(Context& context, std::span<const GroupState> groups,
   LocalNode& node = context.node();
   if (node.pid == 0 || has_new_node_key || !runs_with_keys_in_files(node)) {
     if (node.pid == 0 || !check_restartable(node)) {
-      context.wait_for(fmt::format("{} {}, for example with systemctl", node.pid == 0 ? "start" : "restart", node.name));
+      context.wait_for(
+          fmt::format("{} {}, for example with systemctl", node.pid == 0 ? "start" : "restart", node.name));
       return {};
     }
     TRY(restart_process(node));
@@ -244,10 +252,12 @@ Result<void> rejoin_groups(Context& context, std::span<const GroupState> groups,
       return status && status->role != "no member" && (status->peers > 0 || member_ids(group.members).size() == 1);
     };
     if (!member_ids(group.members).contains(id))
-      context.wait_for(fmt::format("{} is not a member; have a governor run: hanse proposal new DIR node {} 0 --group {}",
-                                   node.name, to_hex(id), group.id));
+      context.wait_for(
+          fmt::format("{} is not a member; have a governor run: hanse proposal new DIR node {} 0 --group {}", node.name,
+                      to_hex(id), group.id));
     else if (context.result.is_finished && !poll_until(kAppliedWithin, is_back, kPollInterval))
-      context.wait_for(fmt::format("{} has not rejoined group {}; run: hanse doctor {}", node.name, group.id, node.folder));
+      context.wait_for(
+          fmt::format("{} has not rejoined group {}; run: hanse doctor {}", node.name, group.id, node.folder));
   }
   return {};
 }
@@ -265,7 +275,8 @@ Result<void> continue_replacement(Context& context, node::ChangeJournal& journal
   auto groups = TRY(query_groups(context));
   if (wait_for_allow_lists(context, keys)) return {};
   for (GroupState& group : groups) {
-    while (pass_next_proposal(context, group, keys)) {}
+    while (pass_next_proposal(context, group, keys)) {
+    }
     wait_for_signers(context, group, keys);
   }
   const bool has_new_node_key = TRY(switch_keys(context, groups, keys, journal));
@@ -313,16 +324,19 @@ Result<KeyReplacement> replace_node_keys(const KeyReplacementRequest& request) {
   Context context{request, journal_directory(own)};
   auto journal = TRY(node::ChangeJournal::open(context.folder, "replace-keys"));
   context.nodes = TRY(load_nodes(context.folder));
-  std::erase_if(context.nodes, [&](const LocalNode& one) { return std::filesystem::equivalent(one.folder, own, ignored); });
+  std::erase_if(context.nodes,
+                [&](const LocalNode& one) { return std::filesystem::equivalent(one.folder, own, ignored); });
   context.nodes.push_back(TRY(load_node(own)));
   const std::string operation = "node replace-keys " + folder_name(own);
   if (!journal.pending()) TRY(begin_replacement(context, operation, journal));
   if (journal.pending()->operation != operation)
-    return fail(Code::in_use, "another node's keys are being replaced; first finish: {}", journal.pending()->command_line);
+    return fail(Code::in_use, "another node's keys are being replaced; first finish: {}",
+                journal.pending()->command_line);
   TRY(continue_replacement(context, journal));
   if (!context.result.is_finished) return std::move(context.result);
   CertificateReport& report = context.result.report;
-  if (!context.node().config.rpc.access_policy_file.empty()) audit_command(own, {.action = "node replace-keys"}, report);
+  if (!context.node().config.rpc.access_policy_file.empty())
+    audit_command(own, {.action = "node replace-keys"}, report);
   report.next.push_back(fmt::format("back up {} with its keys; earlier backups belong to the old node ID", own));
   journal.finish();
   return std::move(context.result);

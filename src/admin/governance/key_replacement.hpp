@@ -3,10 +3,10 @@
 // Replaces a node's keys in place: its node keys, its TLS key, and the governor keys that its directory leads to. The
 // node keeps its ledger, address, role and weight.
 //
-// Each group decides two proposals. The first exchanges the governor keys and admits the new node ID as an observer. The
-// second gives that ID the sealer's weight and removes the old ID, so the group's total weight never changes. The node
-// keeps signing with the old key until then. Each call works out the remaining steps from the files and the groups, so
-// it resumes an interrupted call as well as one that had to wait for other people.
+// Each group decides two proposals. The first exchanges the governor keys and admits the new node ID as an observer.
+// The second gives that ID the sealer's weight and removes the old ID, so the group's total weight never changes. The
+// node keeps signing with the old key until then. Each call works out the remaining steps from the files and the
+// groups, so it resumes an interrupted call as well as one that had to wait for other people.
 #pragma once
 
 #include "admin/governance/next_keys.hpp"

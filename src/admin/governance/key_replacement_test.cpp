@@ -39,8 +39,7 @@ TEST_F(Exchange, ASealerStaysUntilItsSuccessorIsAdmitted) {
 TEST_F(Exchange, ASealerKeepsItsWeights) {
   members.sealers = {{node.current.public_key, 3, 7}};
   members.observers = {node.next.public_key};
-  EXPECT_EQ(arguments(), fmt::format("node {0} 3 and setting term_weight.{0} 7 and remove-node {1}",
-                                     new_id, old_id));
+  EXPECT_EQ(arguments(), fmt::format("node {0} 3 and setting term_weight.{0} 7 and remove-node {1}", new_id, old_id));
 }
 
 TEST_F(Exchange, AnObserverIsNotPromoted) {

@@ -69,7 +69,8 @@ Result<bool> replace_tls_key(const node::NodeConfig& node, const TlsReplacement&
   // No member uses these certificates, so revoking them cannot cost a quorum.
   const auto files = TRY(files_of_earlier_keys(node, request));
   TRY(revoke_certificates({.folder = request.folder, .who = files, .authority = request.authority, .force = true}));
-  report.done.push_back(fmt::format("{}: has a new TLS key; the certificates of its earlier keys are revoked", node.name));
+  report.done.push_back(
+      fmt::format("{}: has a new TLS key; the certificates of its earlier keys are revoked", node.name));
   report.next.push_back(fmt::format(
       "on your other machines and at other organisations, run: hanse certificate install DIR {}/crl.pem", ca));
   return true;
