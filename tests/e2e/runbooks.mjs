@@ -10,12 +10,14 @@ import { requireStrace } from './harness/interrupt.mjs';
 import { enterNamespaces } from './harness/namespaces.mjs';
 import { scenario, skipScript } from './harness/runner.mjs';
 import { selectStages } from './harness/stages.mjs';
+import { kOfAccessControl } from './runbooks/access.mjs';
 import * as keys from './runbooks/keys.mjs';
 import { Network } from './runbooks/network.mjs';
 import { kNotExecuted } from './runbooks/not-executed.mjs';
 import * as recovery from './runbooks/recovery.mjs';
 import * as routine from './runbooks/routine.mjs';
 import { allSections, Runbook } from './runbooks/sections.mjs';
+import { kOfPairs, kOfTikv } from './runbooks/sites.mjs';
 
 const kDisasters = [keys.stolenNodeKey, recovery.lostDisk, recovery.severalLostDisks, recovery.restoreAWholeNode];
 const kOthers = [recovery.backUpANode, recovery.runADrill, recovery.restoreANode, recovery.damagedDatabase,
@@ -39,6 +41,9 @@ const kStages = {
     options: '--encrypt-password-file ~/password',
     procedures: [keys.stolenNodeKeyWithLocalVotes, recovery.severalLostDisksInOneDirectory, recovery.lostDisk],
   },
+  'pair': { banks: [1, 1, 1, 1], procedures: kOfPairs },
+  'tikv': { banks: [2, 1, 1], procedures: kOfTikv },
+  'access': { banks: [2, 1, 1], procedures: [...kOfAccessControl, keys.stolenNodeKey] },
   'kills': { banks: [2], groups: ['group0'], procedures: [keys.interruptedReplacement] },
 };
 

@@ -34,8 +34,7 @@ export class Shell {
     const inherited = Object.fromEntries(Object.entries(process.env).filter(([name]) => kInheritedVariable.test(name)));
     const env = { ...inherited, HOME: this.directory, TMPDIR: this.directory, LANG: 'C.UTF-8', ...this.variables };
     const lines = ['. ~/shell-state', script, '{ export -p; printf "cd %q" "$PWD"; } >~/shell-state.$$', 'mv ~/shell-state.$$ ~/shell-state'];
-    const stdio = ['ignore', 'pipe', 'pipe'];
-    const child = spawn('bash', ['-ec', lines.join('\n')], { cwd: this.directory, env, stdio });
+    const child = spawn('bash', ['-ec', lines.join('\n')], { cwd: this.directory, env, stdio: ['ignore', 'pipe', 'pipe'] });
     const job = { script, child, stdout: '', stderr: '', status: undefined };
     for (const stream of ['stdout', 'stderr']) {
       child[stream].setEncoding('utf8').on('data', text => { job[stream] += text; });

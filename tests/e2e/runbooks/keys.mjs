@@ -22,7 +22,7 @@ export async function steal(net, node) {
 
 async function assertCannotConnect(net) {
   for (const node of net.nodes) {
-    const refusals = async () => (await node.metric('hanse_gateway_refused_total{reason="revoked"}')) ?? 0;
+    const refusals = async () => (await node.metric('hanse_gateway_refused_total{reason="revoked"}', node.gatewayConsolePort)) ?? 0;
     const before = await refusals();
     await until(`${node.dir} rejects the stolen certificate as revoked`, 10_000, async () => {
       const socket = connect({ host: '127.0.0.1', port: node.p2pPort, cert: net.read('loot/tls.crt'), key: net.read('loot/tls.key'), rejectUnauthorized: false });
@@ -211,11 +211,12 @@ export const interruptedReplacement = {
   async run(book, net) {
     const names = stolenKeyNames(net.victim);
     await book.step(1, names);
-    for (const [syscall, stride] of [['rename', 2], ['sendto', 23], ['kill', 3], ['clone', 1]]) {
+    for (const [syscall, stride] of [['rename', 1], ['connect', 5], ['kill', 1]]) {
       for (let count = 1; ; count += stride) {
         const ids = await steal(net, net.victim);
         const { killed, status, output } = await runInterrupted(['node', 'replace-keys', net.path(net.victim.dir)], syscall, count);
         assert(killed || status === 0, output);
+        assert(killed || count > 1, `the command does not call ${syscall}`);
         if (!killed) break;
         console.log(`killed before ${syscall} number ${count}`);
         await book.step(4, names);

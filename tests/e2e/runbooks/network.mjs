@@ -6,6 +6,7 @@ import { existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node
 import { join } from 'node:path';
 import { get, rpc, until } from '../harness/chain.mjs';
 import { Shell } from '../harness/shell.mjs';
+import { startServers } from '../harness/site/servers.mjs';
 
 const kPorts = { p2p: 30300, rpc: 20200, web3: 8545, console: 8600 };
 
@@ -13,8 +14,12 @@ export class Node {
   /** `owner` is the directory of its organisation or chain, and `offset` is added to the default ports. */
   constructor(owner, name, offset) {
     Object.assign(this, { owner, name, offset, dir: `${owner}/${name}`, backup: `backups/${owner}-${name}` });
+    this.nativePort = kPorts.rpc + offset;
+    this.consolePort = kPorts.console + offset;
+    this.gatewayConsolePort = this.consolePort;
   }
-  get native() { return `http://127.0.0.1:${kPorts.rpc + this.offset}`; }
+  get native() { return `http://127.0.0.1:${this.nativePort}`; }
+  get web3() { return `http://127.0.0.1:${kPorts.web3 + this.offset}`; }
   get p2pPort() { return kPorts.p2p + this.offset; }
   /** What the manual's examples stand for when this node's operator reads them. */
   get names() {
@@ -23,14 +28,14 @@ export class Node {
       './mychain': `./${this.owner}`, '/mnt/backups/node0-monday': this.backup,
     };
   }
-  page(path) { return get(`http://127.0.0.1:${kPorts.console + this.offset}${path}`); }
-  async metric(series) {
-    const line = (await this.page('/metrics')).text.split('\n').find(one => one.startsWith(`${series} `));
+  page(path, port = this.consolePort) { return get(`http://127.0.0.1:${port}${path}`); }
+  async metric(series, port) {
+    const line = (await this.page('/metrics', port)).text.split('\n').find(one => one.startsWith(`${series} `));
     return line === undefined ? undefined : Number(line.split(' ').at(-1));
   }
 }
 
-export const portOptions = offset => Object.entries(kPorts).map(([name, port]) => `--${name}-port ${port + offset}`).join(' ');
+const portOptions = offset => Object.entries(kPorts).map(([name, port]) => `--${name}-port ${port + offset}`).join(' ');
 
 export class Network {
   shell = new Shell();
@@ -74,7 +79,8 @@ export class Network {
   read(...parts) { return readFileSync(this.path(...parts), 'utf8'); }
   delete(...parts) { rmSync(this.path(...parts), { recursive: true, force: true }); }
   async run(script, statuses) { return (await this.shell.finish(this.shell.start(script), '…', statuses)).stdout; }
-  async json(command) { return JSON.parse(await this.run(`${command} -o json`)); }
+  setting(dir, key) { return this.read(dir, 'config.ini').match(new RegExp(`^${key} = (.*)`, 'm'))[1]; }
+  async servers() { return this.startedServers ??= await startServers(this.shell.directory); }
 
   async everyNode(condition) {
     const results = await Promise.all(this.nodes.flatMap(node => this.groups.map(group => condition(node, group))));
@@ -130,6 +136,7 @@ export class Network {
 
   async close() {
     for (const node of this.nodes) await this.run(`hanse chain stop ${node.dir}`, [0, 1]);
+    for (const server of Object.values(this.startedServers ?? {})) await server.kill();
     this.shell.remove();
   }
 }

@@ -10,12 +10,8 @@ export const kNotExecuted = {
     'export-lag', 'stopped-exporter'),
   'It needs a Fabric channel. fabric.mjs tests its commands, but not from this text.': sections('runbooks/fabric.md',
     'stopped-channel', 'channel-problems', 'forked-orderer', 'diverged-peer', 'chaincode-hangs', 'restore-a-channel'),
-  'It needs services, etcd or TiKV. services.mjs, standby.mjs, etcd.mjs and tikv.mjs test its commands, but not from this text.':
-    sections('runbooks/sites.md', 'service-down', 'executor-failure', 'no-standby', 'no-primary', 'stale-process', 'etcd-errors',
-      'etcd-or-tikv-failure', 'lost-journal', 'tikv-lost-data', 'tikv-is-low-on-space'),
-  'It needs an access policy. access.mjs and backup.mjs test its commands, but not from this text.': [
-    ...sections('runbooks/access.md', 'access-control-problem', 'rejected-client', 'leaked-credential'),
-    'backup-and-archive.md#restore-the-policy-and-the-audit-log'],
+  'It needs a faulty executor, etcd or TiKV, or a rolled-back disk. max.mjs, standby.mjs, etcd.mjs and tikv.mjs cause those.':
+    sections('runbooks/sites.md', 'executor-failure', 'stale-process', 'etcd-errors', 'tikv-lost-data'),
   'It needs a backup schedule. backup.mjs tests its commands, but not from this text.':
     ['backup-and-archive.md#schedule-backups', 'runbooks/node.md#failing-backups'],
   'The test cannot cause the fault without changing the machine, or without another binary or a key device.': [

@@ -2,7 +2,7 @@
 // Copyright the Hanse authors
 // Reads the commands of a runbook from the manual, and runs them step by step.
 // - A section is named as a link is, relative to docs/operate/: `runbooks/recovery.md#lost-disk`.
-// - A command is a line of an `sh` block, or inline code that starts with a program and has a path or DIR in it.
+// - A command is a line of an `sh` block, or inline code that starts with a program and has a path, or a placeholder for one.
 //   Warnings contain no commands, because they say what not to do.
 // - A command belongs to the numbered step that it is in, to `check` in the paragraph "Check:", or else to `text`.
 import assert from 'node:assert/strict';
@@ -24,7 +24,7 @@ function parseSection(body) {
     if (paragraph) step = paragraph === '**Check:' ? 'check' : 'text';
     const inline = code?.replace(/\s+/g, ' ') ?? '';
     namesProgram ||= kProgram.test(inline);
-    if (kProgram.test(inline) && /\/|\bDIR\b/.test(inline)) commands.push({ step, text: inline });
+    if (kProgram.test(inline) && /\/|\b(DIR|BACKUP|OTHER)\b/.test(inline)) commands.push({ step, text: inline });
     if (kind === 'sh') commands.push(...block.trim().split('\n').map(line => ({ step, text: line.trim() })));
   }
   return { commands, hasCommands: namesProgram || commands.length > 0 };
