@@ -9,6 +9,7 @@
 #include "admin/governance/governance.hpp"
 #include "admin/governance/proposal_changes.hpp"
 #include "admin/governance/sync_status.hpp"
+#include "admin/layout/chain_files.hpp"
 #include "admin/pki/command_audit.hpp"
 #include "admin/pki/pki_change.hpp"
 #include "admin/pki/tls_replacement.hpp"

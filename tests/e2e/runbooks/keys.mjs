@@ -211,7 +211,7 @@ export const interruptedReplacement = {
   async run(book, net) {
     const names = stolenKeyNames(net.victim);
     await book.step(1, names);
-    for (const [syscall, stride] of [['rename', 1], ['connect', 5], ['kill', 1]]) {
+    for (const [syscall, stride] of [['futex', 13], ['rename', 1], ['kill', 1]]) {
       for (let count = 1; ; count += stride) {
         const ids = await steal(net, net.victim);
         const { killed, status, output } = await runInterrupted(['node', 'replace-keys', net.path(net.victim.dir)], syscall, count);
