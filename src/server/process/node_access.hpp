@@ -43,7 +43,7 @@ class NodeAccess {
   auth::Gate gate_;
   Revocations record_;
   std::vector<site::PortTrust> saved_trust_, trust_;  // As update_record() found it, and as it is in force.
-  std::shared_ptr<const net::TlsContext> web3_tls_;  // second owner: the server
+  std::shared_ptr<const net::TlsContext> web3_tls_;   // second owner: the server
 };
 
 }  // namespace hanse::node
