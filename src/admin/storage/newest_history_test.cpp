@@ -117,8 +117,8 @@ TEST(NewestHistory, ComparesChannelsByHashAtTheSameHeight) {
   const auto channel = [](const char* path, BlockNumber last, const char* block) {
     return LedgerCopy{.path = path, .last = last, .last_hash = sha256(as_bytes(block))};
   };
-  const auto history =
-      find_newest_history({channel("new", 5, "a"), channel("same", 5, "a"), channel("other", 5, "b"), channel("old", 4, "c")});
+  const auto history = find_newest_history(
+      {channel("new", 5, "a"), channel("same", 5, "a"), channel("other", 5, "b"), channel("old", 4, "c")});
   EXPECT_TRUE(history.needs("new"));
   EXPECT_TRUE(history.needs("other"));
   EXPECT_FALSE(history.needs("same"));
