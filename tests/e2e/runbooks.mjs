@@ -23,8 +23,8 @@ const kDisasters = [keys.stolenNodeKey, recovery.lostDisk, recovery.severalLostD
 const kOthers = [recovery.backUpANode, recovery.runADrill, recovery.restoreANode, recovery.damagedDatabase,
   recovery.allDatabasesLost, recovery.noQuorum, recovery.haltedGroup, keys.leakedTlsKey];
 const kStages = {
-  'one-node': { banks: [1, 1, 1, 1], groups: ['group0'], procedures: kDisasters },
-  'several-nodes': { banks: [2, 1, 1], groups: ['group0'], procedures: kDisasters },
+  'one-node': { banks: [1, 1, 1, 1], groups: ['group0'], procedures: kDisasters.slice(0, 2) },
+  'several-nodes': { banks: [2, 1, 1], groups: ['group0'], procedures: kDisasters.slice(2) },
   'one-node-rest': { banks: [1, 1, 1, 1], procedures: [...kDisasters, ...kOthers, ...Object.values(routine), keys.onlyNodeLost] },
   'several-nodes-rest': { banks: [2, 1, 1], procedures: [...kOthers, ...Object.values(routine), ...[...kDisasters].reverse()] },
   'special-cases': {

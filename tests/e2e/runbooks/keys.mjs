@@ -211,8 +211,9 @@ export const interruptedReplacement = {
   async run(book, net) {
     const names = stolenKeyNames(net.victim);
     await book.step(1, names);
-    for (const [syscall, stride] of [['futex', 13], ['rename', 1], ['kill', 1]]) {
-      for (let count = 1; ; count += stride) {
+    // The command calls futex many times while it waits for the nodes.
+    for (const syscall of ['futex', 'rename', 'kill']) {
+      for (let count = 1; ; count += syscall === 'futex' ? count : 1) {
         const ids = await steal(net, net.victim);
         const { killed, status, output } = await runInterrupted(['node', 'replace-keys', net.path(net.victim.dir)], syscall, count);
         assert(killed || status === 0, output);
