@@ -68,7 +68,11 @@ Result<bool> replace_tls_key(const node::NodeConfig& node, const TlsReplacement&
   }
   // No member uses these certificates, so revoking them cannot cost a quorum.
   const auto files = TRY(files_of_earlier_keys(node, request));
-  TRY(revoke_certificates({.folder = request.folder, .who = files, .authority = request.authority, .force = true}));
+  const auto revoked =
+      TRY(revoke_certificates({.folder = request.folder, .who = files, .authority = request.authority, .force = true}));
+  if (!revoked.unconfirmed.empty())
+    return fail(Code::timeout, "{} may still accept the old certificate; for the cause, run: hanse doctor {}",
+                fmt::join(revoked.unconfirmed, ", "), request.folder);
   report.done.push_back(
       fmt::format("{}: has a new TLS key; the certificates of its earlier keys are revoked", node.name));
   report.next.push_back(fmt::format(

@@ -15,7 +15,8 @@ struct TlsReplacement {
 
 // Does the steps that remain, so it may be repeated. The node gets its new certificate before the old ones are revoked,
 // and so keeps its peers. Returns false if the CA is on another machine and the operator has yet to do the steps, which
-// it adds to `report.next`. Errors: those of renew_node_certificates() and revoke_certificates().
+// it adds to `report.next`. Errors: timeout (a process has not confirmed the revocation), and those of
+// renew_node_certificates() and revoke_certificates().
 Result<bool> replace_tls_key(const node::NodeConfig& node, const TlsReplacement& request, CertificateReport& report);
 
 }  // namespace hanse::admin
