@@ -137,7 +137,7 @@ async function isRemoved(one, others) {
   const hears = [await one.page('readyz'), await one.run('chain', 'status', one.dir), await one.run('doctor', one.dir).catch(({ stdout }) => stdout)];
   for (const text of hears) assert(text.includes('this node is not a member of the group'), `${one.name} hears: ${text}`);
   for (const other of others) {
-    await until(`${other.name} lets ${one.name} in no more`, 30_000, async () => (await other.status()).peers >= others.length - 1 && /reason=certificate/.test(other.log()));
+    await until(`${other.name} lets ${one.name} in no more`, 30_000, async () => (await other.status()).peers >= others.length - 1 && /issued by an untrusted CA/.test(other.log()));
     const { certificates } = await other.json('certificate', 'show', other.dir);
     assert(!certificates.some(each => each.name.startsWith(one.name)), `${other.name} trusts ${one.name}`);
   }

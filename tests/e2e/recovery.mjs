@@ -2,14 +2,16 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
 // The manual's recovery procedures lose no receipt and leave no group stalled, with each consensus kind and with other features.
-// --stages pbft,raft,rpbft,groups,volumes,observer,founder,files,standby,channels,kills   For kills: --stride N   --syscalls rename,unlink,mkdir
+// --stages pbft,raft,rpbft,groups,volumes,observer,founder,files,outsider,standby,channels,kills   For kills: --stride N   --syscalls rename,unlink,mkdir
 import assert from 'node:assert/strict';
+import { spawn } from 'node:child_process';
 import { cpSync, existsSync, mkdirSync, readFileSync, renameSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { accept, freePorts, rpc, setKey, sleep, until } from './harness/chain.mjs';
+import { accept, freePorts, hanse, rpc, setKey, sleep, until } from './harness/chain.mjs';
 import { expectOutput } from './harness/commands.mjs';
 import { acceptChannel } from './fabric/channel.mjs';
 import { requireStrace } from './harness/interrupt.mjs';
+import { Process } from './operations/node.mjs';
 import { interruptRecovery, interruptStorageCommands } from './recovery/interruptions.mjs';
 import { Operator, kWithinMs } from './recovery/operator.mjs';
 import { runProcedures } from './recovery/procedures.mjs';
@@ -121,6 +123,7 @@ async function founderWithOldFiles(operator) {
   await sleep(7000); // Longer than the startup check listens.
   await operator.shows(0, 'readyz', /^503[^]*cannot connect/);
   chain.run('chain', 'stop', operator.node(0));
+  expectOutput(1, /node1.* has later blocks/, 'recover', 'resume', operator.node(0), '--accept', 'absent-members');
   chain.configure(0, 'p2p', 'allow', '');
   await operator.continues([0, 1]);
 
@@ -130,7 +133,40 @@ async function founderWithOldFiles(operator) {
   const earlier = readFileSync(policy);
   chain.run('client', 'revoke', chain.dir, 'billing');
   writeFileSync(policy, earlier);
-  expectOutput(1, /admits the revoked key/, 'node', 'run', '--dir', operator.node(0));
+  expectOutput(1, /admits the revoked client:billing/, 'node', 'run', '--dir', operator.node(0));
+}
+
+// A sole sealer's database is moved while a node of another CA keeps dialling it.
+async function outsider(operator) {
+  const { chain } = operator, stranger = join(chain.dir, '../stranger'), port = await freePorts(28500, 4);
+  chain.run('chain', 'new', stranger, '--nodes', '1', '--chain', 'stranger', ...['p2p', 'rpc', 'web3', 'console'].flatMap((name, i) => [`--${name}-port`, String(port + i)]));
+  const config = join(stranger, 'node0/config.ini');
+  writeFileSync(config, readFileSync(config, 'utf8').replace(/^peers =.*$/m, `peers = 127.0.0.1:${new Process(operator.node(0)).setting('listen_port')}`));
+  const moveDatabase = () => {
+    const data = join(operator.node(0), 'groups/group0/data');
+    chain.stop();
+    renameSync(data, `${data}.old`);
+    cpSync(`${data}.old`, data, { recursive: true });
+    rmSync(`${data}.old`, { recursive: true });
+  };
+  const dialler = spawn('setpriv', ['--pdeathsig', 'KILL', hanse, 'node', 'run', '--dir', join(stranger, 'node0')], { stdio: 'ignore' });
+  try {
+    await operator.continues();
+    moveDatabase();
+    operator.start(0);
+    await operator.shows(0, 'readyz', /^503[^]*cannot connect/);
+    chain.stop();
+    expectOutput(1, /--accept absent-members/, 'recover', 'resume', operator.node(0));
+    chain.run('recover', 'resume', operator.node(0), '--accept', 'absent-members');
+    await operator.continues();
+
+    chain.run('certificate', 'trust', stranger, join(chain.dir, 'ca/ca.crt'));
+    chain.run('certificate', 'trust', chain.dir, join(stranger, 'ca/ca.crt'));
+    chain.run('certificate', 'distrust', chain.dir, 'stranger-ca');
+    moveDatabase();
+    await operator.continues();
+    await operator.shows(0, 'metrics', /hanse_gateway_refused_total.*"revoked".* [1-9]/);
+  } finally { dialler.kill('SIGKILL'); }
 }
 
 async function standby(operator) {
@@ -212,6 +248,7 @@ const stages = {
   observer: () => stage('founder with an observer', { nodes: 1, room: 1 }, founderWithObserver),
   founder: () => stage('founder', { nodes: 1, room: 1 }, founder),
   files: () => stage('founder with old files', { nodes: 1, room: 1 }, founderWithOldFiles),
+  outsider: () => stage('outsider', { nodes: 1 }, outsider),
   standby: () => stage('standby', {}, standby),
   async channels() {
     for (const [consensus, nodes] of [['pbft', 4], ['raft', 3]])

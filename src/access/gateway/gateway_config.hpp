@@ -21,6 +21,7 @@ struct GatewayConfig {
   std::size_t frame_bytes_max = 32u << 20;
   std::size_t queue_bytes_max = 64u << 20;      // per session, outgoing; a message beyond it is dropped and counted
   std::uint64_t peer_bytes_per_second_max = 0;  // incoming, per session; 0: unlimited
+  std::vector<std::string> distrusted_cas = {};  // As in net::TlsFiles.
 };
 
 }  // namespace hanse::gateway

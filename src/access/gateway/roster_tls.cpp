@@ -7,8 +7,12 @@
 namespace hanse::gateway {
 
 Result<std::shared_ptr<const net::TlsContext>> read_tls(const GatewayConfig& files) {
-  return net::TlsContext::from_files(files.ca_file, files.cert_file, files.key_file, net::TlsPeers::nodes,
-                                     files.client_ca_file, files.protocols);
+  auto tls = TRY(net::TlsContext::from_files(files.ca_file, files.cert_file, files.key_file, net::TlsPeers::nodes,
+                                             files.client_ca_file, files.protocols));
+  if (files.distrusted_cas.empty()) return tls;
+  net::TlsFiles all = tls->files();
+  all.distrusted = files.distrusted_cas;
+  return net::TlsContext::from(std::move(all), net::TlsPeers::nodes);
 }
 
 Result<std::shared_ptr<const net::TlsContext>> read_next_tls(const GatewayConfig& files,

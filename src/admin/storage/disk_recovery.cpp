@@ -16,6 +16,7 @@
 #include "node/folder/group_status.hpp"
 #include "node/folder/open_store.hpp"
 #include "node/folder/pending_operation.hpp"
+#include "node/folder/store_identity.hpp"
 #include "os/files.hpp"
 
 namespace hanse::admin {
@@ -177,6 +178,18 @@ Result<AppliedStatements> apply_statements(const RecoveryRequest& options, const
   const auto group = TRY(group_of(node, options.group));
   const auto point = TRY(node::take_statements(node.config, group, statements));
   return AppliedStatements{std::move(statements), point, node.config.name, promotion_step(node.config)};
+}
+
+Result<void> resume_without_rejected_peers(const RecoveryRequest& options, const Notify& notify) {
+  const auto node = TRY(lock_stopped_node(options.folder, notify));
+  const auto group = TRY(group_of(node, options.group));
+  TRY(check_own_database_is_newest(find_ledger_copies(node.config, group), options.request.loses_blocks));
+  if (!options.skips_absent)
+    return fail(Code::refused,
+                "group {} forks if a peer that this node rejects is a member with newer blocks. If the log shows that "
+                "none of them is a member, add --accept absent-members",
+                group.id);
+  return node::remember_store(group.data_folder);
 }
 
 // A group that fails does not keep the others from being recovered.

@@ -13,6 +13,7 @@ struct RecoveryRequest {
   std::string folder, group, to;
   std::vector<std::string> files;
   node::StatementRequest request;
+  bool skips_absent = false;
 };
 
 struct AppliedStatements {
@@ -29,5 +30,8 @@ Result<node::SignedStatement> collect_statement(const RecoveryRequest& options, 
 Result<AppliedStatements> apply_statements(const RecoveryRequest& options, const Notify& notify);
 // Runs all steps for a chain in one directory, and returns a line for each group.
 Result<std::vector<std::string>> recover_chain(const RecoveryRequest& options, const Notify& notify);
+// Declares that a stopped node's databases are the newest, so that its next start does not wait for peers that it
+// rejects. Fails with refused without `skips_absent`, or if a copy within reach has later or different blocks.
+Result<void> resume_without_rejected_peers(const RecoveryRequest& options, const Notify& notify);
 
 }  // namespace hanse::admin

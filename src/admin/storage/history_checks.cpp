@@ -104,4 +104,17 @@ Result<void> check_databases_are_newest(const LedgerCopies& copies, bool loses_b
               describe(ahead.front()));
 }
 
+Result<void> check_own_database_is_newest(LedgerCopies copies, bool loses_blocks) {
+  TRY(check_databases_are_newest(copies, loses_blocks));
+  const auto own = std::ranges::find_if(copies, [](const auto& copy) { return copy.is_own && is_database(copy); });
+  if (own == copies.end() || !own->error.empty()) return fail(Code::io, "cannot read this node's database");
+  const BlockNumber last = own->last;
+  const LedgerCopy newest = find_newest_history(std::move(copies)).newest.front();
+  if (newest.last <= last || loses_blocks) return {};
+  return fail(Code::refused,
+              "{} has later blocks than this node; let it connect instead. To give up those blocks, add --accept "
+              "data-loss",
+              describe(newest));
+}
+
 }  // namespace hanse::admin

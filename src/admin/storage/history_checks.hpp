@@ -25,6 +25,9 @@ LedgerCopies find_copies_ahead(const NewestHistory& history, const LedgerCopies&
 // another copy has later blocks. `loses_blocks` accepts only the latter.
 Result<void> check_databases_are_newest(const LedgerCopies& copies, bool loses_blocks);
 
+// Does the same for the node's own database alone, which must also be readable.
+Result<void> check_own_database_is_newest(LedgerCopies copies, bool loses_blocks);
+
 // Returns the forks among the databases alone.
 std::vector<Fork> find_database_forks(LedgerCopies copies);
 

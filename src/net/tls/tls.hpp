@@ -47,9 +47,11 @@ struct TlsFiles {
   PemFile authorities, revocation_lists, other_authorities, certificate, key;
   // What is spoken (protocol_named), as far as there are certificates for it; we dial with the first. None: all.
   std::optional<std::vector<std::string>> protocols;
+  // The common names of CAs that were trusted once. Their certificates are rejected as revoked, not as unknown.
+  std::vector<std::string> distrusted = {};
   static void fields(auto& self, auto&& field) {
     field(1, self.authorities), field(2, self.revocation_lists), field(3, self.other_authorities);
-    field(4, self.certificate), field(5, self.key), field(6, self.protocols);
+    field(4, self.certificate), field(5, self.key), field(6, self.protocols), field(7, self.distrusted);
   }
 };
 

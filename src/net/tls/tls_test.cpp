@@ -88,6 +88,21 @@ std::pair<std::string, std::string> refusals_of(const TestCertificates& files, c
   return {text(dialling.handshake().second), text(accepting.handshake().first)};
 }
 
+TEST(Tls, TellsADistrustedCaFromAnUnknownOne) {
+  TestCertificates files;
+  files.issue("a");
+  files.issue_by_other_ca("b");
+  files.issue_self_signed("stranger");
+  const auto code_for = [&](const std::string& name, const std::string& distrusted) {
+    TlsFiles own = context_of(files, "a")->files();
+    own.distrusted = {distrusted};
+    Pair pair(context_of(files, name), TlsContext::from(own, TlsPeers::nodes).value());
+    return pair.handshake().second.error().code;
+  };
+  EXPECT_EQ(code_for("b", "other-ca"), Code::refused);
+  EXPECT_EQ(code_for("stranger", "other-ca"), Code::bad_certificate);
+}
+
 TEST(Tls, RefusesASelfSignedCertificate) {
   TestCertificates files;
   files.issue("a"), files.issue_self_signed("self");

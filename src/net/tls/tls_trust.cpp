@@ -11,6 +11,7 @@
 
 #include "base/check.hpp"
 #include "base/text_encoding.hpp"
+#include "crypto/x509/x509_text.hpp"
 #include "net/tls/tls_credentials.hpp"
 #include "os/transfer.hpp"
 
@@ -126,7 +127,11 @@ Result<TlsTrust> TlsTrust::from(const TlsFiles& files, TlsPeers peers) {
   trust.peers_ = peers;
   trust.store_.reset(X509_STORE_new());
   CHECK(trust.store_);
-  for (const auto& one : authorities) CHECK(X509_STORE_add_cert(trust.store(), one.get()) == 1);
+  trust.distrusted_ = files.distrusted;
+  for (const auto& one : authorities) {
+    CHECK(X509_STORE_add_cert(trust.store(), one.get()) == 1);
+    std::erase(trust.distrusted_, x509::common_name(X509_get_subject_name(one.get())));
+  }
   if (files.revocation_lists.path.empty()) return trust;
   const auto others =
       TRY(files.other_authorities.path.empty() ? Result<Authorities>() : read_authorities(files.other_authorities));
@@ -169,6 +174,9 @@ Error TlsTrust::explain(const TlsVerifyResult& result) const {
     case X509_V_ERR_SELF_SIGNED_CERT_IN_CHAIN:
     case X509_V_ERR_CERT_SIGNATURE_FAILURE:
       error.text += hints_.untrusted_ca;
+      if (result.certificate &&
+          std::ranges::count(distrusted_, x509::common_name(X509_get_issuer_name(result.certificate))) > 0)
+        error.code = Code::refused;
       break;
     default:
       break;

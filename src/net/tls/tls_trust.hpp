@@ -37,7 +37,7 @@ class TlsTrust {
   // Returns the name to send as SNI, or an empty string. RFC 6066 forbids IP addresses there.
   std::string indicated_name() const;
   const TlsClientHints& hints() const { return hints_; }
-  Error explain(const TlsVerifyResult& result) const;  // Adds a client's hint to result.explain().
+  Error explain(const TlsVerifyResult& result) const;  // Also knows distrusted CAs and a client's hints.
 
   TlsPeers peers() const { return peers_; }
   X509_STORE* store() const { return store_.get(); }
@@ -69,6 +69,7 @@ class TlsTrust {
 
   OpensslHandle<X509_STORE, X509_STORE_free> store_;
   std::vector<List> lists_;
+  std::vector<std::string> distrusted_;  // Those of TlsFiles::distrusted that no trusted CA shares.
   TlsPeers peers_ = TlsPeers::nodes;
   std::string server_name_;  // Empty: names are not checked.
   TlsClientHints hints_;

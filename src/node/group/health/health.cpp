@@ -144,8 +144,8 @@ void check_membership(const HealthInputs& facts, std::vector<Problem>& out) {
   else if (core.startup_target && facts.network.rejects_peers && misses_peers(facts.config, facts.self, facts.network))
     out.push_back({ProblemKind::behind, Severity::not_ready,
                    "this node's database may be out of date, and a peer that may have newer blocks cannot connect",
-                   "the log says why the peer is rejected. Correct the clock, certificates or allow list; if the peer "
-                   "is not a member, stop it or block its address"});
+                   "the log says why the peer is rejected. Correct the clock, certificates or allow list. If the peer "
+                   "is not a member, stop this node and run `hanse recover resume DIR`"});
   else if (core.startup_target)
     out.push_back(
         {ProblemKind::behind, Severity::not_ready, "checking whether any peer has newer blocks", "wait a few seconds"});
