@@ -226,7 +226,7 @@ std::optional<Governors::Request> Governors::next_return(std::size_t person, con
   if (!own) return std::nullopt;
   for (const std::uint64_t id : open_proposals(view, kLong)) {
     const auto proposal = proposal_of(view, id);
-    if (!proposal || precompiled::status_at(*proposal, *committee, view.head().number + 1) != ProposalStatus::open)
+    if (!proposal || precompiled::status_at(*proposal, *committee, {view.head().number + 1}) != ProposalStatus::open)
       continue;
     const Change& change = proposal->change;
     const bool helps = proposal->more.empty() && change.type == node_weight && change.weight == 0 && change.adds &&

@@ -34,6 +34,7 @@ enum class Feature : std::uint8_t {
   wasm = 18,                   // WebAssembly contracts (docs/reference/wasm.md)
   tx_identity_v2 = 19,         // native identities cover field boundaries (protocol/transactions/identity.hpp)
   confidential_payments = 20,  // the verifier of encrypted transfers (docs/reference/confidential-formats.md)
+  timed_governance = 21,       // proposals and emergency freezes expire by block time (docs/reference/permissions.md)
 };
 
 struct NamedFeature {
@@ -63,6 +64,7 @@ constexpr NamedFeature kFeatures[] = {
     {Feature::wasm, "wasm"},
     {Feature::tx_identity_v2, "tx_identity_v2"},
     {Feature::confidential_payments, "confidential_payments"},
+    {Feature::timed_governance, "timed_governance"},
 };
 
 struct Features {

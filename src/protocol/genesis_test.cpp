@@ -98,7 +98,7 @@ Genesis governed() {
 }
 
 TEST(Genesis, NamesTheCommitteeOfAGovernedGroup) {
-  EXPECT_EQ(sample().to_text().find("governance"), std::string::npos);
+  EXPECT_EQ(sample().to_text().find("\ngovernance"), std::string::npos);
   Genesis genesis = governed();
   genesis.committee.rates = {60, 75};
   const auto read = Genesis::parse(genesis.to_text());

@@ -143,6 +143,7 @@ constexpr NamedFeature kSwitches[] = {{Feature::state_trie, "feature_state_trie"
                                       {Feature::messages_v2, "feature_messages_v2"},
                                       {Feature::wasm, "feature_wasm"},
                                       {Feature::confidential_payments, "feature_confidential_payments"},
+                                      {Feature::timed_governance, "feature_timed_governance"},
                                       {Feature::tx_identity_v2, kIdentityV2Key}};
 constexpr std::string_view kVersionAtFirst = "3.16.4";  // whose clients and contracts this ledger serves
 

@@ -51,6 +51,17 @@ await accept('committee', { funded: false, args: ['--open'] }, async chain => {
   for (let i = 0; i < 3; i++) send(config, 'setValueByKey(string,string)', 'tx_count_limit', '7');
   await until('node3 seals again', 10_000, () => roles() === 'sealer,sealer,sealer,sealer');
 
+  // Periods in time end on an idle chain too.
+  const timed = chain.json('node', 'suspend', chain.dir, 'node3', '--for', '3s', '--expiry', '1h');
+  assert(/expires = .*Z\n[^]*seconds = 3\n/.test(timed.text), timed.text);
+  await until('node3 is suspended for a time', 10_000, () => roles() === 'sealer,sealer,sealer,suspended');
+  const endMs = Date.parse(chain.json('committee', 'show', chain.dir).suspended[0].until);
+  const brief = chain.json('proposal', 'new', chain.dir, 'setting', 'tx_count_limit', '801', '--expiry', '3s');
+  await until('both periods are over', 10_000, () => Date.now() > endMs && chain.json('proposal', 'show', chain.dir, String(brief.id)).status === 'expired');
+  const usual = chain.json('proposal', 'new', chain.dir, 'setting', 'tx_count_limit', '801');
+  assert(usual.id === brief.id + 1 && Math.abs(Date.parse(usual.expires) - Date.now() - 7 * 86_400_000) < 60_000, JSON.stringify(usual));
+  await until('node3 seals after its time', 10_000, () => roles() === 'sealer,sealer,sealer,sealer');
+
   for (const i of [0, 1, 2, 3]) rmSync(`${chain.dir}/node${i}/groups/group0/governor.pem`);
   refused(() => chain.run('proposal', 'new', chain.dir, 'setting', 'tx_count_limit', '800'), 'none of their keys');
   chain.run('committee', 'new', chain.dir);
@@ -63,5 +74,7 @@ await chainScenario('committee of a stored chain', () => openStored(join(root, '
   await startInStep(stored);
   const releasedWording = 'the next one of this group is 2'; // These groups lack feature_messages_v2.
   for (const group of (await rpc(stored.native(0), 'getGroupList')).groupList) found(stored, group, releasedWording);
+  const [group] = (await rpc(stored.native(0), 'getGroupList')).groupList;
+  refused(() => stored.run('proposal', 'new', stored.dir, 'setting', 'tx_count_limit', '9', '--expiry', '2h', '--group', group), 'counts periods in blocks');
   await stored.agree();
 });

@@ -6,6 +6,7 @@
 #include <filesystem>
 
 #include "base/hex.hpp"
+#include "base/utc_time.hpp"
 #include "client/requests/account_store.hpp"
 #include "client/requests/built_in_calls.hpp"
 #include "computing/precompiled/governance/committee_record.hpp"
@@ -16,6 +17,7 @@ namespace {
 
 using precompiled::CommitteeProposal;
 using precompiled::CommitteeVote;
+using precompiled::Period;
 using enum ProposalType;
 
 // The number of recent proposals that find_open() searches.
@@ -28,20 +30,24 @@ Result<Bytes> ask(client::GroupClient& group, const Address& contract, std::stri
 
 U256 word(const Address& address) { return U256::from_be(address); }
 
-// Encodes a proposal with several changes, or with a change that FISCO BCOS does not support.
-Bytes input_of_several(Suite suite, const WantedProposal& wanted) {
+// Encodes a proposal with several changes, or with a change or period that FISCO BCOS does not support.
+Bytes input_of_several(Suite suite, const WantedProposal& wanted, const Period& period) {
   std::vector<abi::Value> changes;
   changes.reserve(wanted.changes.size());
   for (const ProposedChange& change : wanted.changes)
     changes.emplace_back(abi::Tail{abi::encode(precompiled::members_of(change))});
-  return client::encode_call(suite, "createProposal((uint8,address,address,string,string,uint32,uint8,bool)[],uint256)",
-                             {abi::list(changes), U256(static_cast<std::uint64_t>(wanted.voting_blocks))});
+  const bool is_timed = period.seconds != 0;
+  const std::string signature = fmt::format("{}((uint8,address,address,string,string,uint32,uint8,bool)[],uint256)",
+                                            is_timed ? "createTimedProposal" : "createProposal");
+  return client::encode_call(
+      suite, signature,
+      {abi::list(changes), U256(static_cast<std::uint64_t>(is_timed ? period.seconds : period.blocks))});
 }
 
-Bytes proposal_input(Suite suite, const WantedProposal& wanted) {
-  if (wanted.changes.size() > 1) return input_of_several(suite, wanted);
+Bytes proposal_input(Suite suite, const WantedProposal& wanted, const Period& period) {
+  if (wanted.changes.size() > 1 || period.seconds != 0) return input_of_several(suite, wanted, period);
   const ProposedChange& change = wanted.changes.front();
-  const U256 blocks(static_cast<std::uint64_t>(wanted.voting_blocks)), weight(change.weight), adds(change.adds);
+  const U256 blocks(static_cast<std::uint64_t>(period.blocks)), weight(change.weight), adds(change.adds);
   switch (change.type) {
     case governor:
       return client::encode_call(suite, "createUpdateGovernorProposal(address,uint32,uint256)",
@@ -70,7 +76,7 @@ Bytes proposal_input(Suite suite, const WantedProposal& wanted) {
       return client::encode_call(suite, "createSetSysConfigProposal(string,string,uint256)",
                                  {std::string_view(change.name), std::string_view(change.value), blocks});
     default:
-      return input_of_several(suite, wanted);
+      return input_of_several(suite, wanted, period);
   }
 }
 
@@ -159,6 +165,17 @@ Result<void> read_record(client::GroupClient& group, NumberedProposal& found) {
   return {};
 }
 
+// The contract knows only the time of the latest block, which on an idle chain can be long ago.
+Result<void> read_expiry(client::GroupClient& group, NumberedProposal& found) {
+  const auto answer = TRY(ask(group, kProposalManager, "getProposalExpiry(uint256)", {U256(found.id)}));
+  CommitteeProposal& proposal = found.proposal;
+  proposal.deadline_s =
+      static_cast<std::int64_t>(std::min<std::uint64_t>(Fields(answer).number(), precompiled::Deadline::kTimeMax));
+  if (proposal.status == ProposalStatus::open && proposal.expiry().has_passed({.time_s = wall_clock_ms() / 1000}))
+    proposal.status = ProposalStatus::expired;
+  return {};
+}
+
 Result<void> read_details(client::GroupClient& group, Committee& committee) {
   const auto thresholds = TRY(ask(group, kCommittee, "getThresholds()", {}));
   const auto signers = TRY(ask(group, kCommittee, "getSigners()", {}));
@@ -184,6 +201,17 @@ Result<void> read_details(client::GroupClient& group, Committee& committee) {
 Result<bool> is_governed(client::GroupClient& group) {
   const auto value = TRY(client::ask_setting(group, "auth_check_status"));
   return !value.empty() && value != "0";
+}
+
+Result<Period> choose_period(client::GroupClient& group, const WantedPeriod& wanted, const Period& usual) {
+  if (wanted.blocks) return Period{*wanted.blocks};
+  const auto enabled = client::ask_setting(group, "feature_timed_governance");
+  if (!enabled && enabled.error().code != Code::execution_reverted) return pass(enabled);
+  if (enabled && *enabled == "1") return Period{.seconds = wanted.seconds.value_or(usual.seconds)};
+  if (!wanted.seconds) return Period{usual.blocks};
+  return fail(
+      Code::not_supported,
+      "the group counts periods in blocks; give the period in blocks, or first set feature_timed_governance to 1");
 }
 
 Result<Committee> ask_committee(client::GroupClient& group) {
@@ -229,6 +257,7 @@ Result<NumberedProposal> ask_proposal(client::GroupClient& group, const Committe
   for (const bool agrees : {true, false})
     for (const U256& voter : seen.list()) proposal.votes.push_back({precompiled::address_in(voter), agrees});
   proposal.change = Fields(change).change();
+  if (proposal.deadline == precompiled::kNoLastBlock) TRY(read_expiry(group, found));
   if (committee.rules == 0) return found;
   TRY(read_record(group, found));
   return found;
@@ -283,7 +312,9 @@ Result<NumberedProposal> propose(client::GroupClient& group, const Committee& co
                                  const WantedProposal& wanted) {
   const auto open = TRY(find_open(group, committee, wanted.changes));
   if (open) return vote(group, committee, keys, {open->id});
-  const auto output = TRY(send(group, keys.front(), proposal_input(group.suite(), wanted)));
+  const Period period =
+      TRY(choose_period(group, wanted.period, {precompiled::kVotingBlocks, precompiled::kVotingSeconds}));
+  const auto output = TRY(send(group, keys.front(), proposal_input(group.suite(), wanted, period)));
   return vote(group, committee, keys.subspan(1), {Fields(output).number()});
 }
 

@@ -38,9 +38,19 @@ struct Signers {
 Result<std::vector<KeyPair>> keys_of(const Signers& signers, const std::string& group, Suite suite,
                                      const Committee& committee);
 
+// A period as the user gave it: in seconds, in blocks, or not at all.
+struct WantedPeriod {
+  std::optional<BlockNumber> blocks;
+  std::optional<std::int64_t> seconds;
+};
+// Without a value from the user, it takes the seconds of `usual` if the group supports times, and otherwise the blocks.
+// Errors: not_supported, if the user gave a time and the group lacks Feature::timed_governance.
+Result<precompiled::Period> choose_period(client::GroupClient& group, const WantedPeriod& wanted,
+                                          const precompiled::Period& usual);
+
 struct WantedProposal {
   std::vector<ProposedChange> changes;
-  BlockNumber voting_blocks = precompiled::kVotingBlocks;
+  WantedPeriod period = {};
 };
 // Looks among the latest proposals for an open one with exactly these changes.
 Result<std::optional<NumberedProposal>> find_open(client::GroupClient& group, const Committee& committee,

@@ -170,7 +170,7 @@ Result<ProposalReport> proposal_new(const ProposalRequest& request) {
   const precompiled::CommitteeProposal fresh{.change = changes.front(), .more = {changes.begin() + 1, changes.end()}};
   TRY(check_deciding_vote(request, group, open ? open->proposal : fresh, proposer));
   const auto warning = TRY(check_execution_rules(*group.client, changes));
-  const auto made = TRY(propose(*group.client, group.committee, proposer, {changes, request.voting_blocks}));
+  const auto made = TRY(propose(*group.client, group.committee, proposer, {changes, request.period}));
   auto report = report_proposal(group, made, ProposalDetail::effect);
   if (report) report->warnings = describe_other_memberships(group.nodes, group.id, changes) + warning;
   return report;

@@ -37,7 +37,7 @@ struct ProposalRequest {
   std::vector<std::string> values;
   std::uint64_t id = 0;
   std::uint32_t needed = 1;
-  BlockNumber voting_blocks = precompiled::kVotingBlocks;
+  WantedPeriod period = {};
   bool disagrees = false, all = false, force = false, may_lose_history = false;
   net::ServerUrl rpc = {};  // If set, the native port of a node that is not in the directory.
 };

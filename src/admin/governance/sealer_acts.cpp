@@ -10,6 +10,7 @@
 #include "admin/process/quorum_check.hpp"
 #include "base/config_file.hpp"
 #include "base/hex.hpp"
+#include "base/utc_time.hpp"
 #include "client/requests/built_in_calls.hpp"
 #include "computing/precompiled/governance/members.hpp"
 #include "keys/device/device_key.hpp"
@@ -81,8 +82,8 @@ Sealers sealers_during_suspension(const LocalGroup& group, const SealersAct& act
 
 // Describes the act and its effect on the group.
 Result<std::string> explain_act(const LocalGroup& group, const SealersAct& act) {
-  std::string text = fmt::format("decision {} of group {} in chain {}, valid until block {}:\n  {}\n", act.number,
-                                 act.group_id, act.chain_id, act.last_block, words_of(act));
+  std::string text = fmt::format("decision {} of group {} in chain {}, valid until {}:\n  {}\n", act.number,
+                                 act.group_id, act.chain_id, act.expiry().text(), words_of(act));
   if (act.suspends()) {
     const Sealers after = sealers_during_suspension(group, act);
     return text + fmt::format("  {}\n", change_text(group.members.sealers, after, group.members.voting));
@@ -149,7 +150,9 @@ Result<ActReport> begin_act(const ActRequest& request, const LocalGroup& group, 
   what.chain_id = group.chain_id;
   what.group_id = group.id;
   what.number = count + 1;
-  what.last_block = group.head + request.wait;
+  const precompiled::Period wait = TRY(choose_period(*group.client, request.wait, kUsualWait));
+  if (wait.seconds == 0) what.last_block = group.head + wait.blocks;
+  else what.expires_s = (wall_clock_ms() / 1000) + wait.seconds;
   SignedAct act{std::move(what), {}};
   TRY(add_signatures(keys, act));
   if (!request.file.empty()) return save_act(group, act, request.file);
@@ -185,7 +188,9 @@ Result<ActReport> node_suspend(const ActRequest& request) {
   const auto keys = TRY(keys_of_sealers(group));
   SealersAct act;
   act.node = node;
-  act.blocks = request.blocks;
+  const precompiled::Period length = TRY(choose_period(*group.client, request.suspension, kUsualSuspension));
+  act.blocks = length.blocks;
+  act.seconds = length.seconds;
   return begin_act(request, group, keys, std::move(act));
 }
 
@@ -228,7 +233,7 @@ Result<CommitteeState> query_committee_state(const ActRequest& request) {
     const std::string key = std::string(precompiled::kSuspended) + to_hex(node);
     const std::string value = TRY(client::ask_setting(*group.client, key));
     if (const auto suspension = precompiled::read_suspension({key, value}))
-      state.suspended_until.emplace_back(node, suspension->last_block);
+      state.suspended_until.emplace_back(node, suspension->end);
   }
   const std::uint64_t count = ask_act_count(*group.client).value_or(0);  // older versions have no acts
   for (std::uint64_t number = count; number > 0 && number + kActsShown > count; --number)

@@ -6,18 +6,20 @@
 
 #include <functional>
 
+#include "admin/governance/governance.hpp"
 #include "admin/governance/signed_act.hpp"
 #include "client/requests/account_store.hpp"
 #include "protocol/committee.hpp"
 
 namespace hanse::admin {
 
+constexpr precompiled::Period kUsualSuspension{10'000, kDaySeconds}, kUsualWait{10'000, 7 * kDaySeconds};
+
 struct ActRequest {
   std::string folder, group, node, file, from;
   std::string accounts = client::default_account_folder();
   std::vector<std::string> governors, files;
-  BlockNumber blocks = 10'000;  // of a suspension
-  BlockNumber wait = 10'000;    // for signatures
+  WantedPeriod suspension = {}, wait = {};  // `wait` is the time for collecting signatures.
   bool is_sure = false, force = false;
 };
 
@@ -38,7 +40,7 @@ struct CommitteeState {
   std::string group;
   bool is_governed = false;
   Committee committee;
-  std::vector<std::pair<NodeId, BlockNumber>> suspended_until;
+  std::vector<std::pair<NodeId, precompiled::Deadline>> suspended_until;
   std::vector<std::pair<std::uint64_t, PastAct>> acts;  // the last 20 with their numbers, newest first
 };
 

@@ -97,9 +97,9 @@ Result<client::Outcome> carry_out(client::GroupClient& group, const KeyPair& acc
 
 std::string words_of(const SealersAct& act) {
   if (act.suspends())
-    return fmt::format(
-        "suspend node {:.16}… for {} blocks; it then becomes a sealer again, unless the committee removes it",
-        to_hex(act.node), act.blocks);
+    return fmt::format("suspend node {:.16}… for {}; it then becomes a sealer again, unless the committee removes it",
+                       to_hex(act.node),
+                       act.seconds != 0 ? duration_text(act.seconds) : fmt::format("{} blocks", act.blocks));
   std::string governors;
   for (const Governor& one : act.governors)
     governors += fmt::format("{}{} with weight {}", governors.empty() ? "" : ", ", to_hex0x(one.account), one.weight);

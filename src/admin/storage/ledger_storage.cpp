@@ -43,7 +43,7 @@ Result<ledger::VerifiedLedger> verify_group(const node::NodeConfig& config, cons
   };
   ledger::VerifiedLedger verified;
   const auto verify = [&](std::unique_ptr<kv::KvStore> store) -> Result<void> {
-    const auto ledger = TRY(ledger::Ledger::open(std::move(store), genesis, config.history_blocks));
+    const auto ledger = TRY(ledger::Ledger::open(std::move(store), genesis, config.history()));
     verified = TRY(ledger::verify_ledger(*ledger->view(), on_progress));
     return {};
   };

@@ -10,6 +10,7 @@
 #include "admin/process/quorum_check.hpp"
 #include "base/hex.hpp"
 #include "cli/command.hpp"
+#include "cli/governance/period_options.hpp"
 #include "cli/parser/risks.hpp"
 #include "codec/json_writer.hpp"
 
@@ -45,9 +46,11 @@ Answer render_committee(const CommitteeState& state) {
   for (const Governor& one : state.committee.governors)
     json.begin_object().key("address").hex(one.account).key("weight").number(std::uint64_t{one.weight}).end_object();
   json.end_array().key("suspended").begin_array();
-  for (const auto& [node, last_block] : state.suspended_until) {
-    text += fmt::format("node {:.16}… is suspended until block {}\n", to_hex(node), last_block);
-    json.begin_object().key("node_id").text(to_hex(node)).key("last_block").number(last_block).end_object();
+  for (const auto& [node, end] : state.suspended_until) {
+    text += fmt::format("node {:.16}… is suspended until {}\n", to_hex(node), end.text());
+    json.begin_object().key("node_id").text(to_hex(node)).key("last_block").number(end.last_block);
+    if (end.is_timed()) json.key("until").text(end.text());
+    json.end_object();
   }
   json.end_array().key("acts").begin_array();
   for (const auto& [number, past] : state.acts) {
@@ -82,10 +85,9 @@ struct ActCommand {
     add_sender_options();
     app.add_option("--out,--file", options->file,
                    "write the decision to this file for other operators to sign, instead of submitting it");
-    app.add_option("--expiry-blocks,--wait", options->wait,
-                   "number of blocks before the decision expires if it has not been submitted")
-        ->check(Range(BlockNumber{1}, precompiled::kActBlocksMax - 1))
-        ->capture_default_str();
+    add_period_options(app, {"--expiry", "--expiry-blocks,--wait", "period for signing and submitting the decision"},
+                       options->wait,
+                       {kUsualWait, {precompiled::kActBlocksMax - 1, precompiled::kActSecondsMax - kDaySeconds}});
   }
 };
 
@@ -134,15 +136,14 @@ void add_committee(Commands& commands, Command& node) {
   add_risks(sending.app, {outage_risk(sending.options->force)});
   const ActCommand suspending = add(
       node, "suspend", "temporarily suspend a sealer, using the other sealers' node keys instead of a committee vote",
-      "hanse node suspend /tmp/chain node3 --blocks 1000", node_suspend, render_act);
+      "hanse node suspend /tmp/chain node3 --for 2h", node_suspend, render_act);
   suspending.app
       .add_option("NODE", suspending.options->node, "name of a local node, such as node4, or the ID of a remote node")
       ->required();
   suspending.add_new_act_options();
   add_risks(suspending.app, {outage_risk(suspending.options->force)});
-  suspending.app.add_option("--blocks", suspending.options->blocks, "length of the suspension, in blocks")
-      ->check(Range(BlockNumber{1}, precompiled::kActBlocksMax))
-      ->capture_default_str();
+  add_period_options(suspending.app, {"--for", "--blocks", "length of the suspension"}, suspending.options->suspension,
+                     {kUsualSuspension, {precompiled::kActBlocksMax, precompiled::kActSecondsMax}});
 }
 
 }  // namespace hanse::cli

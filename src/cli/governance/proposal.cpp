@@ -10,6 +10,7 @@
 #include "base/name_list.hpp"
 #include "cli/client/rpc_options.hpp"
 #include "cli/command.hpp"
+#include "cli/governance/period_options.hpp"
 #include "cli/parser/risks.hpp"
 #include "codec/json_writer.hpp"
 
@@ -80,7 +81,7 @@ std::string history_text(const ProposalReport& report) {
 std::string state_text(const Committee& committee, const NumberedProposal& one) {
   const precompiled::CommitteeProposal& proposal = one.proposal;
   if (proposal.status == ProposalStatus::open)
-    return fmt::format("  open until block {}: {}\n", proposal.deadline, votes_text(one, committee));
+    return fmt::format("  open until {}: {}\n", proposal.expiry().text(), votes_text(one, committee));
   if (proposal.decided == 0) return fmt::format("  {}\n", text_of(proposal.status));
   return fmt::format("  {} in block {}: {} of {} agreed, {} disagreed\n", text_of(proposal.status), proposal.decided,
                      proposal.agreed, proposal.weight, proposal.disagreed);
@@ -94,6 +95,7 @@ void write_proposal(JsonWriter& json, const NumberedProposal& one, const Committ
   json.key("type").number(std::uint64_t{static_cast<std::uint8_t>(shown_change(proposal).type)});
   json.key("change").text(words_of(proposal)).key("proposer").hex(proposal.proposer);
   json.key("deadline").number(proposal.deadline);
+  if (proposal.expiry().is_timed()) json.key("expires").text(proposal.expiry().text());
   json.key("agree").number(is_decided ? proposal.agreed : now.agreed);
   json.key("disagree").number(is_decided ? proposal.disagreed : now.voted - now.agreed);
   json.key("weight").number(is_decided ? proposal.weight : now.total).key("changes").begin_array();
@@ -191,9 +193,10 @@ void add_proposal(Commands& commands) {
   fresh.add_option("VALUES", options->values, "arguments for CHANGE; separate multiple changes with `and`")
       ->required()
       ->expected(1, kWordsMax);
-  fresh.add_option("--expiry-blocks,--blocks", options->voting_blocks, "voting period, in blocks")
-      ->check(Range(BlockNumber{0}, precompiled::kVotingBlocksMax))
-      ->capture_default_str();
+  add_period_options(fresh, {"--expiry", "--expiry-blocks,--blocks", "voting period"}, options->period,
+                     {.usual = {precompiled::kVotingBlocks, precompiled::kVotingSeconds},
+                      .max = {precompiled::kVotingBlocksMax, precompiled::kVotingSecondsMax},
+                      .blocks_min = 0});
   Command& voting = add(
       "vote", "vote with every governance key in DIR that has not yet voted; the deciding vote applies the proposal",
       "hanse proposal vote /tmp/chain 3", proposal_vote, render_proposal, true, true);

@@ -56,7 +56,7 @@ void store_parent_hash(BlockNumber number, const Hash& parent, state::Journal& j
 
 void begin_block(const BlockContext& context, state::Journal& journal) {
   if (context.is_over) return;
-  precompiled::end_suspensions(*context.config, context.head.number, journal);
+  precompiled::end_suspensions(*context.config, {context.head.number, context.head.time_ms / 1000}, journal);
   precompiled::end_missed_turn(*context.config, context.head.number, context.head.time_ms, journal);
   if (!context.config->features.has(Feature::block_hash_history)) return;
   const Address& history = hash_history().address;

@@ -106,7 +106,7 @@ TEST_F(Governance, VotesAmongOtherTransactionsCountAlikeOnManyThreads) {
 // It ends with its last block whoever sends something in it, and whether or not the block changes anything else.
 TEST_F(Governance, ASuspensionEndsAlikeOnManyThreads) {
   const NodeId node = config.sealers.front().node;
-  ASSERT_EQ(precompiled::suspend(config, node, 1, 2), precompiled::MemberRefusal::none);
+  ASSERT_EQ(precompiled::suspend(config, node, 1, {2}), precompiled::MemberRefusal::none);
   EXPECT_FALSE(append({native(kAnn, kBen)}).next_config);
   std::vector<Transaction> transactions;
   transactions.reserve(400);

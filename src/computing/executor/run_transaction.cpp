@@ -54,7 +54,8 @@ vm::BlockInfo ethereum_block(const BlockContext& context) {
           .beneficiary = derived.beneficiary,
           .block_hash = context.block_hash,
           .discarded = context.discarded,
-          .has_wasm = config.features.has(Feature::wasm)};
+          .has_wasm = config.features.has(Feature::wasm),
+          .time_s = context.head.time_ms / 1000};
 }
 
 // As FISCO BCOS shows it to contracts: docs/reference/compatibility.md. Nobody earns what is paid for gas.
@@ -125,7 +126,8 @@ CheckedMessage check_message(Workspace& workspace, const GroupConfig& config, co
   if (!tx.to && config.features.has(Feature::wasm)) path.prepare_deployment(config.suite, tx, message);
   const bool is_claim = is_seat_claim(config, tx);
   if (!is_claim && config.features.has(Feature::execution_v2) && config.features.has(Feature::governance))
-    checked.rejection = precompiled::sender_rejection(tx.sender, workspace.block.number, workspace.journal);
+    checked.rejection =
+        precompiled::sender_rejection(tx.sender, {workspace.block.number, workspace.block.time_s}, workspace.journal);
   if (checked.rejection || config.gas_price.is_zero()) return checked;
   if (is_claim || precompiled::is_fee_exempt(config, tx, workspace.journal)) {
     message.gas_price = {};
@@ -178,6 +180,8 @@ void put_instead(const GroupConfig& config, const port::BlockOverride& instead, 
   if (instead.timestamp_s) {
     const std::uint64_t unit = contracts_read_ms(config) ? 1000 : 1;
     block.timestamp = *instead.timestamp_s > kMost / unit ? kMost : *instead.timestamp_s * unit;
+    block.time_s =
+        static_cast<std::int64_t>(std::min<std::uint64_t>(*instead.timestamp_s, precompiled::Deadline::kTimeMax));
   }
   if (instead.gas_limit) block.gas_limit = *instead.gas_limit;
   if (instead.base_fee) block.base_fee = *instead.base_fee;

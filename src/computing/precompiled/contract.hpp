@@ -7,6 +7,7 @@
 #include <span>
 
 #include "codec/abi.hpp"
+#include "computing/precompiled/deadline.hpp"
 #include "computing/vm/evm.hpp"
 #include "protocol/group_config.hpp"
 #include "protocol/system_contracts.hpp"
@@ -20,6 +21,8 @@ enum class Length { paid, flat };
 // Committee::rules, 0 where nobody governs. It costs no gas: other versions, which know no such rules, run the call
 // too.
 std::uint8_t committee_rules(state::Journal& journal);
+
+inline Moment moment_of(const vm::Evm& evm) { return {evm.block().number, evm.block().time_s}; }
 
 // One call. Work is charged before it is done, or as soon as its size is known; an Error ends the call. A row costs gas as
 // a slot does that was not touched before: the state has one more read or write for it.
@@ -69,6 +72,8 @@ class Call {
     return result;
   }
 
+  Moment now() const { return moment_of(evm_); }
+  bool is_timed() const { return config.features.has(Feature::timed_governance); }
   std::uint64_t gas_used() const { return gas_used_; }
 
   abi::Reader arguments;

@@ -128,7 +128,7 @@ vm::Contracts contracts(const GroupConfig& config) {
     };
     if (config.features.has(Feature::execution_v2))
       contracts.may_delegate = [](const Address& authority, vm::Evm& evm) {
-        return !sender_rejection(authority, evm.block().number, evm.journal());
+        return !sender_rejection(authority, moment_of(evm), evm.journal());
       };
   }
   return contracts;

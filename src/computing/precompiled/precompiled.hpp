@@ -8,6 +8,7 @@
 #include <optional>
 #include <vector>
 
+#include "computing/precompiled/deadline.hpp"
 #include "computing/vm/evm.hpp"
 #include "protocol/group_config.hpp"
 
@@ -21,7 +22,7 @@ vm::Contracts contracts(const GroupConfig& config);
 std::optional<std::vector<Address>> conflict_keys(Suite suite, const Transaction& call);
 
 // Before the first transaction of a block: sealers whose suspension ends with it seal again from the next one on.
-void end_suspensions(const GroupConfig& config, BlockNumber number, state::Journal& journal);
+void end_suspensions(const GroupConfig& config, const Moment& now, state::Journal& journal);
 // After that: a candidate that has not claimed its seat in time gives way to the next one.
 void end_missed_turn(const GroupConfig& config, BlockNumber number, TimeMs time_ms, state::Journal& journal);
 

@@ -43,6 +43,7 @@ struct BlockInfo {
   bool codeless_hash_is_zero = false;   // EXTCODEHASH of an account that has no code; else the hash of nothing
   std::optional<std::uint64_t> blob_base_fee;  // replaces the price that follows from excess_blob_gas
   bool has_wasm = false;                       // WebAssembly contracts can be deployed and called
+  std::int64_t time_s = 0;                     // The timestamp in seconds, for built-in contracts.
 };
 
 struct Callee {

@@ -118,7 +118,8 @@ struct RetainingNode {
     RunningGroup group(*chain, whole_chain().genesis, "",
                        {[&](const kv::WriteBatch& batch, std::optional<BlockNumber> first_whole,
                             const std::stop_token&) { return write(batch, first_whole); },
-                        request, [&] { return holds; }});
+                        request, [&] { return holds; }},
+                       config.keep_s);
     Archiver archiver({config, "", metrics, {}}, "group", "group0", group);
     while (TRY(archiver.step())) continue;
     return {};
@@ -161,6 +162,12 @@ TEST(Archiver, KeepsWhatARestartNeedsWhateverTheSetting) {
   EXPECT_EQ(node.first(), kDue + 1);
   EXPECT_TRUE(node.metrics.render().contains(R"(hanse_archive_first_block{ledger="group0",role="group"} 141)"));
   node.expect_nothing_lost();
+}
+
+TEST(Archiver, KeepsTheBlocksOfThePeriod) {
+  RetainingNode node;  // Its blocks are a millisecond apart.
+  ASSERT_EQ(error_of(node.run({.directory = node.folder.path(), .keep_blocks = 1, .keep_s = 1})), "no error");
+  EXPECT_EQ(node.first(), 1);
 }
 
 TEST(Archiver, LosesNothingWhenKilledAtAnyPoint) {

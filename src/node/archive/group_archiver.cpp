@@ -20,7 +20,7 @@ GroupArchiver::GroupArchiver(GroupHost& host, const GroupIndex& index, decltype(
       index_(index),
       send_(std::move(send)),
       context_(std::move(context)),
-      group_(host.ledger(), host.config().genesis, context_.keys_file, routes()) {}
+      group_(host.ledger(), host.config().genesis, context_.keys_file, routes(), context_.config.keep_s) {}
 
 GroupRoutes GroupArchiver::routes() {
   const auto write = [this](kv::WriteBatch rows, std::optional<BlockNumber> first_whole,

@@ -83,9 +83,12 @@ Result<std::optional<LedgerFacts>> RunningGroup::inspect() {
   const auto view = ledger_.view();
   if (!view->has_state()) return std::nullopt;  // A snapshot will replace this ledger.
   const auto mark = TRY(view->snapshot().get(kv::discard_mark_key(std::to_underlying(kArchivedTags.front()))));
+  const ledger::Head& head = view->head();
+  const BlockNumber first_recent =
+      keep_ms_ == 0 ? head.number : TRY(ledger::block_at_time(*view, 0, head.time_ms - keep_ms_));
   return LedgerFacts{.first = first_whole_of(*view),
-                     .head = view->head().number,
-                     .kept_min = kept_count_min(view->config()),
+                     .head = head.number,
+                     .kept_min = std::max(kept_count_min(view->config()), head.number + 1 - first_recent),
                      .is_pruned = mark.has_value(),
                      .can_backfill = view->first_whole() > 1,
                      .holds = routes_.holds()};

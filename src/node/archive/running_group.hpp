@@ -27,9 +27,14 @@ struct GroupRoutes {
 
 class RunningGroup final : public RunningLedger {
  public:
-  // `ledger` must outlive this object. `keys_file` is as in ArchiverContext.
-  RunningGroup(const ledger::Ledger& ledger, const Genesis& genesis, std::string keys_file, GroupRoutes routes)
-      : ledger_(ledger), origin_(genesis), keys_file_(std::move(keys_file)), routes_(std::move(routes)) {}
+  // `ledger` must outlive this object. `keys_file` is as in ArchiverContext, and `keep_s` as in ArchiveConfig.
+  RunningGroup(const ledger::Ledger& ledger, const Genesis& genesis, std::string keys_file, GroupRoutes routes,
+               std::int64_t keep_s = 0)
+      : ledger_(ledger),
+        origin_(genesis),
+        keys_file_(std::move(keys_file)),
+        routes_(std::move(routes)),
+        keep_ms_(keep_s * 1000) {}
 
   Result<std::optional<LedgerFacts>> inspect() override;
   Result<std::optional<BlockNumber>> archived_before(const std::string& folder, BlockNumber first) override;
@@ -41,6 +46,7 @@ class RunningGroup final : public RunningLedger {
   const Origin origin_;
   const std::string keys_file_;
   const GroupRoutes routes_;
+  const TimeMs keep_ms_;
 };
 
 }  // namespace hanse::node::archive

@@ -57,7 +57,7 @@ Result<void> remove_index(const GroupFolder& group) {
 // Only TiKV needs the node's key, to identify its database.
 Result<std::unique_ptr<ledger::Ledger>> open_group_ledger(const NodeConfig& config, const GroupFolder& group,
                                                           const Genesis& genesis) {
-  if (config.storage != StorageEngine::tikv) return open_ledger(group.data_folder, genesis, config.history_blocks);
+  if (config.storage != StorageEngine::tikv) return open_ledger(group.data_folder, genesis, config.history());
   const auto own = TRY(identity_of(group, group.genesis_file));
   return open_ledger_at(place_of(config, group, genesis, own.key.public_key, {}));
 }

@@ -122,7 +122,7 @@ Result<Transaction> DevelopmentChain::completed(const port::UnsignedTransaction&
   tx.nonce = transaction.nonce.value_or(0);
   if (transaction.nonce) return tx;
   const Transaction* const one = &tx;
-  const auto summary = TRY(summarize({&one, 1}, *view()));
+  const auto summary = TRY(summarize({&one, 1}, *view(), threads_.wall_ms()));
   tx.nonce = pending_nonce(tx.sender, summary.front().account_nonce);
   return tx;
 }
@@ -158,7 +158,7 @@ Result<Hash> DevelopmentChain::admit(Transaction transaction) {
   const auto body = std::make_shared<const Transaction>(std::move(transaction));
   TRY(check_transaction(view()->config(), *body));
   const Transaction* const one = body.get();
-  const auto summary = TRY(summarize({&one, 1}, *view()));
+  const auto summary = TRY(summarize({&one, 1}, *view(), threads_.wall_ms()));
   if (const auto refused = pool_->add(summary.front(), threads_.wall_ms(), true, false))
     return fail(*refused, "{}", refusal_sentence(*refused));
   life_->host->bodies().add({&body, 1});
@@ -197,7 +197,7 @@ void DevelopmentChain::fill_pool() {
   pool_ = std::make_unique<txpool::TxPool>(config, config_.limits.pool, view()->head().number, recent_);
   std::vector<const Transaction*> transactions;
   for (const Body& body : waiting_) transactions.push_back(body.get());
-  if (const auto summaries = summarize(transactions, *view()))
+  if (const auto summaries = summarize(transactions, *view(), threads_.wall_ms()))
     for (const TxSummary& summary : *summaries) pool_->add(summary, threads_.wall_ms(), true, false);
   forget_those_that_left();
 }

@@ -15,6 +15,7 @@ struct ArchiveConfig {
   std::optional<std::int64_t> keep_blocks;  // If unset, the node keeps all blocks.
   std::vector<std::string> exporters;       // The host:port of each exporter's monitoring port.
   bool backfill = false;
+  std::int64_t keep_s = 0;  // A group's blocks stay at least this long.
 
   bool is_enabled() const { return keep_blocks || backfill; }
   bool operator==(const ArchiveConfig&) const = default;

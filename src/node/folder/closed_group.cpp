@@ -38,9 +38,9 @@ Result<GroupIdentity> identity_of(const GroupFolder& group, const std::string& g
 }
 
 Result<std::unique_ptr<ledger::Ledger>> open_ledger(const std::string& data, const Genesis& genesis,
-                                                    BlockNumber history_blocks) {
+                                                    ledger::HistoryLimit history) {
   auto store = TRY(kv::open_rocksdb(data));
-  return ledger::Ledger::open(std::move(store), genesis, history_blocks);
+  return ledger::Ledger::open(std::move(store), genesis, history);
 }
 
 Result<void> check_ledger_location(const NodeConfig& config, const GroupFolder& group) {

@@ -21,7 +21,7 @@ Result<GroupIdentity> identity_of(const GroupFolder& group, const std::string& g
 
 // Opens the ledger, which verifies that the database is complete and belongs to this genesis.
 Result<std::unique_ptr<ledger::Ledger>> open_ledger(const std::string& data, const Genesis& genesis,
-                                                    BlockNumber history_blocks);
+                                                    ledger::HistoryLimit history);
 
 // Checks that keep a node from starting a second history beside a ledger that it already has. They change nothing.
 //

@@ -2,6 +2,7 @@
 // Copyright the Hanse authors
 #include "node/folder/node_config.hpp"
 
+#include "base/duration.hpp"
 #include "base/lower_case.hpp"
 #include "base/text_encoding.hpp"
 #include "base/url_parts.hpp"
@@ -10,6 +11,7 @@
 #include "node/folder/group_status.hpp"
 #include "node/folder/memory_budget.hpp"
 #include "node/folder/paths.hpp"
+#include "node/folder/revocation_record.hpp"
 #include "node/folder/running_settings.hpp"
 #include "node/folder/service_config.hpp"
 #include "node/folder/shared_settings.hpp"
@@ -50,31 +52,22 @@ struct FlagUnlessNo : FlagUnlessYes {
   std::optional<std::string> write(bool value) const { return value ? Choice::write(value) : std::nullopt; }
 };
 
-struct BackupInterval {
-  static constexpr std::pair<char, std::int64_t> kUnits[] = {{'d', 86'400}, {'h', 3'600}, {'m', 60}, {'s', 1}};
-
+// A value of 0 means that the key is unset.
+struct Duration {
   Wrong read(const std::string& text, std::int64_t& out_s) const {
-    const std::string lower = in_lower_case(text);
-    for (const auto& [unit, size_s] : kUnits) {
-      if (!lower.ends_with(unit)) continue;
-      const auto count = number_in(trimmed(std::string_view(lower).substr(0, lower.size() - 1)), 1, 1'000'000);
-      if (!count) break;
-      out_s = static_cast<std::int64_t>(*count) * size_s;
-      return std::nullopt;
-    }
-    return text;
+    out_s = parse_duration(text).value_or(0);
+    return out_s == 0 ? Wrong(text) : std::nullopt;
   }
   std::optional<std::string> write(std::int64_t value_s) const {
-    const auto* const unit = std::ranges::find_if(kUnits, [&](const auto& one) { return value_s % one.second == 0; });
-    return fmt::format("{}{}", value_s / unit->second, unit->first);
+    return value_s == 0 ? std::nullopt : std::optional(duration_text(value_s));
   }
-  std::string values() const { return "a whole number with `s`, `m`, `h` or `d`, such as `24h`"; }
+  std::string values() const { return std::string(kDurationSyntax); }
 };
 
 // clang-format off: a table
 void backup_keys(BackupSettings& backup, const Path& path, auto&& key) {
   key("backup", "directory", backup.directory, path, "Directory for [scheduled backups](../operate/backup-and-archive.md#schedule-backups). If unset, the node takes none. Changes to this section apply without a restart.");
-  key("backup", "every", backup.every_s, BackupInterval(), "Time from the start of one backup to the start of the next.");
+  key("backup", "every", backup.every_s, Duration(), "Time from the start of one backup to the start of the next.");
   key("backup", "keep", backup.keep, Number{1, 100'000, "backups"}, "How many verified backups to keep.");
 }
 // clang-format on
@@ -170,9 +163,11 @@ void for_each_key(auto& config, auto&& key) {
 
   key("storage", "engine", config.storage, Choice{"rocksdb, memory, tikv"}, "Storage engine for the ledger. **`memory` loses all data when the process stops.** Once a ledger exists, change the engine only with `hanse storage move`.");
   key("storage", "history_blocks", config.history_blocks, Number{.min = 0, .max = kNoMax, .unit = "blocks", .max_name = "all"}, "Number of past blocks whose state clients can query. 0 keeps only the latest state.");
+  key("storage", "history_time", config.history_s, Duration(), "Keeps past state for at least this long, even if that exceeds `history_blocks`.");
   key("storage", "join", config.joining, Choice{"replay, snapshot"}, "How a node with an empty ledger catches up. `replay` executes every block; `snapshot` downloads a recent state from other members.");
 
   key("archive", "keep_blocks", config.archive.keep_blocks, Number{1, 1'000'000'000'000, "blocks"}, "Number of recent blocks that each group and channel keeps. The running node [moves older blocks](../operate/retention.md) to `directory`. If unset, it keeps all blocks.");
+  key("archive", "keep_time", config.archive.keep_s, Duration(), "Keeps a group's blocks for at least this long, even if that exceeds `keep_blocks`. Fabric's blocks have no time, so it does not apply to channels.");
   key("archive", "directory", config.archive.directory, path, "Required with `keep_blocks`. An existing directory for the archive files. A primary and its standby must see the same files.");
   key("archive", "exporters", config.archive.exporters, kRareAddresses, "The `monitoring` addresses of exporters. A block stays until they have exported it.");
   key("archive", "backfill", config.archive.backfill, FlagUnlessNo(), "Whether the running node fetches the old blocks that it lacks, from `directory` or from other members.");
@@ -232,6 +227,8 @@ void check_storage(const NodeConfig& config, Reader& reader) {
     reader.refuse("tikv", "endpoints", is_on_tikv ? "is missing" : "requires [storage] engine = tikv");
   if (!(tikv.ca_file + tikv.cert_file + tikv.key_file).empty()) reader.require_tls("tikv", tikv);
   if (!is_on_tikv && !tikv.keyspace.empty()) reader.refuse("tikv", "keyspace", "requires [storage] engine = tikv");
+  if (config.history_s != 0 && config.history_blocks == 0)
+    reader.refuse("storage", "history_time", "requires history_blocks above 0");
   if (config.joining == Joining::snapshot && config.failover.port)
     reader.refuse("storage", "join", "= snapshot is not supported with failover");
 }
@@ -239,6 +236,7 @@ void check_storage(const NodeConfig& config, Reader& reader) {
 void check_archive_keys(const NodeConfig& config, Reader& reader) {
   const ArchiveConfig& archive = config.archive;
   if (archive.keep_blocks && archive.directory.empty()) reader.refuse("archive", "keep_blocks", "requires directory");
+  if (archive.keep_s != 0 && !archive.keep_blocks) reader.refuse("archive", "keep_time", "requires keep_blocks");
   if (archive.keep_blocks && archive.backfill)
     reader.refuse("archive", "backfill", "would fetch the blocks that keep_blocks removes; set only one of them");
   if (archive.is_enabled() && config.storage != StorageEngine::rocksdb)
@@ -360,6 +358,9 @@ gateway::GatewayConfig served_gateway(const NodeConfig& config) {
   gateway::GatewayConfig gateway = config.gateway;
   gateway.chain_id = config.chain_id;
   gateway.client_ca_file = served_rpc(config).ca_file;
+  // These names admit nobody, so a damaged record is left for load_revocations() to report.
+  for (const std::string& name : read_revocations(config.folder).value_or(Revocations()).names("ca:"))
+    gateway.distrusted_cas.push_back(name.substr(3, name.rfind('/') - 3));
   return gateway;
 }
 

@@ -16,6 +16,7 @@
 #include "node/folder/archive_config.hpp"
 #include "node/folder/console_config.hpp"
 #include "scheduling/group/group_limits.hpp"
+#include "storage/ledger/history_limit.hpp"
 
 namespace hanse::node {
 
@@ -73,6 +74,8 @@ struct NodeConfig {
   StorageEngine storage = StorageEngine::rocksdb;
   TikvSettings tikv;
   BlockNumber history_blocks = 10'000;
+  std::int64_t history_s = 0;  // 0 if unset.
+  ledger::HistoryLimit history() const { return {history_blocks, history_s}; }
   Joining joining = Joining::replay;
   ArchiveConfig archive;
   LogConfig log;

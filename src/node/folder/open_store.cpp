@@ -129,9 +129,9 @@ Result<std::unique_ptr<kv::KvStore>> open_once(const StorePlace& place, const Lo
 StorePlace place_of(const NodeConfig& config, const GroupFolder& group, const Genesis& genesis, const NodeId& self,
                     const kv::StoreMemory& memory) {
   if (config.storage != StorageEngine::tikv)
-    return {group.data_folder, genesis, self, memory, std::nullopt, config.history_blocks};
+    return {group.data_folder, genesis, self, memory, std::nullopt, config.history()};
   const kv::StoreMemory of_journal{memory.cache_bytes / 4, memory.write_buffer_bytes / 4};
-  return {group.data_folder, genesis, self, of_journal, config.tikv, config.history_blocks};
+  return {group.data_folder, genesis, self, of_journal, config.tikv, config.history()};
 }
 
 kv::TikvCluster cluster_of(const TikvSettings& settings) {
@@ -162,14 +162,14 @@ Result<std::unique_ptr<kv::KvStore>> served_store(const StorePlace& place, std::
 Result<std::unique_ptr<ledger::Ledger>> open_ledger_at(const StorePlace& place) {
   auto local = TRY(kv::open_rocksdb(place.folder, place.memory));
   auto store = TRY(ledger_store(place, std::move(local)));
-  return ledger::Ledger::open(std::move(store), place.genesis, place.history_blocks);
+  return ledger::Ledger::open(std::move(store), place.genesis, place.history);
 }
 
 Result<std::unique_ptr<ledger::Ledger>> inspect_ledger_at(const StorePlace& place) {
   if (!place.tikv) return open_ledger_at(place);
   auto journal = TRY(kv::open_rocksdb(place.folder, place.memory));
   auto store = TRY(kv::open_tikv(cluster_of(*place.tikv), std::move(journal), {.is_reader = true}));
-  return ledger::Ledger::open(std::move(store), place.genesis, place.history_blocks);
+  return ledger::Ledger::open(std::move(store), place.genesis, place.history);
 }
 
 // The hash in front says which group it is of: the files of another one may have stood here.

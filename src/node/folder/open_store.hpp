@@ -31,7 +31,7 @@ struct StorePlace {
   NodeId self;
   kv::StoreMemory memory = {};
   std::optional<TikvSettings> tikv = {};  // with it the folder holds only a journal
-  BlockNumber history_blocks = 0;
+  ledger::HistoryLimit history = {};
 };
 
 StorePlace place_of(const NodeConfig& config, const GroupFolder& group, const Genesis& genesis, const NodeId& self,

@@ -177,7 +177,7 @@ Result<void> promote(const NodeConfig& config, bool has_votes, const std::functi
   const auto prepare = [&](const StorePlace& place, std::unique_ptr<kv::KvStore> local,
                            const StoreMark&) -> Result<void> {
     auto store = TRY(ledger_store(place, std::move(local)));
-    const auto ledger = TRY(ledger::Ledger::open(std::move(store), place.genesis, config.history_blocks));
+    const auto ledger = TRY(ledger::Ledger::open(std::move(store), place.genesis, config.history()));
     if (!has_votes) TRY(note_votes_lost(*ledger));
     return {};
   };

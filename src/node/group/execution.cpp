@@ -87,7 +87,8 @@ void add_account_changes(const executor::ExecutedBlock& block, ExecutionSummary&
     if (after.nonce > before.nonce) summary.nonces.emplace_back(*address, after.nonce);
     if (after.balance != before.balance) summary.invalidations.balances.emplace_back(*address, after.balance);
   }
-  summary.invalidations.blocked = precompiled::blocked_accounts(diff, block.header.number + 1);
+  summary.invalidations.blocked =
+      precompiled::blocked_accounts(diff, {block.header.number + 1, block.header.timestamp_ms / 1000});
 }
 
 }  // namespace

@@ -66,7 +66,7 @@ Result<std::unique_ptr<ledger::Ledger>> open_ledger(const GroupHostConfig& confi
   const auto checkpoint = TRY(store->get(key_of(ledger::Tag::saved_tries)));
   const bool has_tries = checkpoint || config.genesis.config.features.has(Feature::state_trie);
   const std::size_t for_tries = has_tries ? config.state_cache_bytes : 0;
-  auto opened = TRY(ledger::Ledger::open(std::move(store), config.genesis, config.history_blocks,
+  auto opened = TRY(ledger::Ledger::open(std::move(store), config.genesis, {config.history_blocks, config.history_s},
                                          config.latest_rows_bytes_max + config.state_cache_bytes - for_tries, now_ms,
                                          config.trie_bytes_max + for_tries, std::move(warm_tries)));
   opened->set_checkpoint_policy(checkpoint_policy(config, *opened));

@@ -34,6 +34,7 @@ struct GroupHostConfig {
   Genesis genesis;
   group::GroupLimits limits;
   BlockNumber history_blocks = 0;                // how far back clients may ask for the state
+  std::int64_t history_s = 0;                    // See ledger::HistoryLimit.
   std::size_t waiters_max = 100'000;             // clients that wait at once
   std::size_t spare_bodies_bytes_max = 128u << 20;   // of bodies that are in the ledger already
   std::size_t latest_rows_bytes_max = 16u << 20;     // of accounts and slots that were read not long ago

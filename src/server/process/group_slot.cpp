@@ -65,6 +65,7 @@ Result<GroupHostConfig> read_host_config(const NodeConfig& config, const GroupFo
                          .genesis = std::move(genesis),
                          .limits = limits,
                          .history_blocks = config.history_blocks,
+                         .history_s = config.history_s,
                          .spare_bodies_bytes_max = memory.spare_bodies,
                          .latest_rows_bytes_max = memory.latest_rows,
                          .trie_bytes_max = memory.spare_bodies / 3 * 2,

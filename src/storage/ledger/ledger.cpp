@@ -72,18 +72,21 @@ Ledger::Ledger(std::unique_ptr<kv::KvStore> store, Head head, std::shared_ptr<co
       config_(std::move(config)),
       log_(std::move(log)),
       proposed_(std::move(proposed)),
-      history_(history) {
+      history_(std::move(history)) {
   publish();
 }
 
 // A ledger that was written without a history for a while has one only from its last block on, and one that kept fewer blocks
 // until now no more than those: the store may have dropped what was further back.
-Result<Ledger::History> Ledger::open_history(kv::KvStore& store, BlockNumber head, BlockNumber blocks) {
+Result<Ledger::History> Ledger::open_history(kv::KvStore& store, const LedgerView& view, HistoryLimit limit) {
+  const bool is_timed = limit.blocks > 0 && limit.seconds > 0;
+  const BlockNumber head = view.head().number, blocks = is_timed ? kWholeHistory : limit.blocks;
   const auto begin = TRY(number_in_row(store, Tag::history_begin));
   const auto kept = TRY(number_in_row(store, Tag::history_blocks));
-  if (blocks > 0 && begin && kept == blocks) return History{blocks, *begin};
-  History history{blocks, head};
+  if (blocks > 0 && begin && kept == blocks && !is_timed) return History{blocks, *begin};
+  History history{limit.blocks, head};
   if (begin) history.begin = std::max(*begin, head - std::min(head, kept.value_or(kWholeHistory)));
+  if (is_timed) history.period = TRY(TrailingPeriod::load(view, history.begin, limit.seconds * 1000));
   kv::WriteBatch batch;
   if (blocks > 0) {
     batch.put(key_of(Tag::history_begin), number_value(history.begin));
@@ -96,8 +99,17 @@ Result<Ledger::History> Ledger::open_history(kv::KvStore& store, BlockNumber hea
   return history;
 }
 
+// The first block is stored with the block that lets older history go, so no later limit can claim what is gone.
+void Ledger::advance_history(kv::WriteBatch& batch) {
+  history_.period->add(head_.number, head_.time_ms);
+  const BlockNumber begin = std::min(history_.period->first_block(), head_.number - history_.blocks);
+  if (begin <= history_.begin) return;
+  history_.begin = begin;
+  batch.put(key_of(Tag::history_begin), number_value(begin));
+}
+
 Result<std::unique_ptr<Ledger>> Ledger::open(std::unique_ptr<kv::KvStore> store, const Genesis& genesis,
-                                             BlockNumber history_blocks, std::size_t latest_bytes_max, TimeMs now_ms,
+                                             HistoryLimit history, std::size_t latest_bytes_max, TimeMs now_ms,
                                              std::size_t trie_bytes_max, std::unique_ptr<TrieRows> warm_tries) {
   const GenesisBlock first = make_genesis_block(genesis);
   auto row = TRY(store->get(key_of(Tag::head)));
@@ -125,7 +137,7 @@ Result<std::unique_ptr<Ledger>> Ledger::open(std::unique_ptr<kv::KvStore> store,
       std::move(tries)));  // forgets nothing of a ledger that may be another one's
   TRY(check_genesis(*ledger->view_, first));
   if (genesis.imported) TRY(adopt_imported_ledger(*ledger->store_, *head, now_ms));
-  ledger->history_ = TRY(open_history(*ledger->store_, head->number, history_blocks));
+  ledger->history_ = TRY(open_history(*ledger->store_, *ledger->view_, history));
   const auto begun = TRY(number_in_row(*ledger->store_, Tag::begun));
   ledger->begun_ms_ = begun.value_or(0);
   const auto last = TRY(ledger->view_->header(head->number));
@@ -169,6 +181,7 @@ void Ledger::add(kv::WriteBatch& batch, const BlockRows& block, RunRows of_run) 
   proposed_.decide(batch, block.proposal, block.transactions);
   batch.append(std::move(of_run.rows));
   if (history_.blocks > 0) batch.append(std::move(of_run.history));
+  if (history_.period) advance_history(batch);
   latest_->change(block.diff);
   CHECK((block.tries != nullptr) == config_->features.has(Feature::state_trie));
   if (block.tries) tries_.add(batch, number, *block.tries);
@@ -218,7 +231,8 @@ void Ledger::settle() {
 
 void Ledger::publish() {
   tries_.written();
-  const BlockNumber oldest_state = std::max(history_.begin, head_.number - std::min(history_.blocks, head_.number));
+  const BlockNumber blocks = history_.period ? kWholeHistory : history_.blocks;
+  const BlockNumber oldest_state = std::max(history_.begin, head_.number - std::min(blocks, head_.number));
   store_->forget_below(static_cast<std::uint64_t>(oldest_state) + 1);
   auto next = std::make_shared<const LedgerView>(
       store_, head_, config_, oldest_state, latest_,

@@ -11,8 +11,10 @@
 #include <mutex>
 #include <thread>
 
+#include "storage/ledger/block_times.hpp"
 #include "storage/ledger/consensus_log.hpp"
 #include "storage/ledger/genesis_block.hpp"
+#include "storage/ledger/history_limit.hpp"
 #include "storage/ledger/ledger_view.hpp"
 #include "storage/ledger/proposed_rows.hpp"
 #include "storage/ledger/run_rows.hpp"
@@ -39,12 +41,12 @@ struct BlockRows {
 class Ledger {
  public:
   // Writes the genesis block into an empty store; after imported history, such a ledger lacks its state (see Head).
-  // The state can be asked for `history_blocks` back from the last block, as far as it was kept.
+  // The state can be asked for within `history`, as far as it was kept.
   // `latest_bytes_max`: of memory, for rows of the latest state; `trie_bytes_max`: for nodes of its tries.
   // `now_ms`: by the wall clock; 0: nobody asks when the ledger was begun. Errors: wrong_genesis (names the first
   // difference), corrupt, io. `warm_tries` are those that a TrieFollower kept for this store; they spare the rebuild.
   static Result<std::unique_ptr<Ledger>> open(std::unique_ptr<kv::KvStore> store, const Genesis& genesis,
-                                              BlockNumber history_blocks = 0, std::size_t latest_bytes_max = 16u << 20,
+                                              HistoryLimit history = {}, std::size_t latest_bytes_max = 16u << 20,
                                               TimeMs now_ms = 0, std::size_t trie_bytes_max = 32u << 20,
                                               std::unique_ptr<TrieRows> warm_tries = {});
 
@@ -79,8 +81,10 @@ class Ledger {
   struct History {
     BlockNumber blocks = 0;  // how far back it is kept; 0: not at all
     BlockNumber begin = 0;   // its first block
+    std::optional<TrailingPeriod> period = {};  // If set, `begin` advances with it, and alone limits the history.
   };
-  static Result<History> open_history(kv::KvStore& store, BlockNumber head, BlockNumber blocks);
+  static Result<History> open_history(kv::KvStore& store, const LedgerView& view, HistoryLimit limit);
+  void advance_history(kv::WriteBatch& batch);
 
   Ledger(std::unique_ptr<kv::KvStore> store, Head head, std::shared_ptr<const GroupConfig> config, ConsensusLog log,
          ProposedRows proposed, History history, std::size_t latest_bytes_max, TrieRows tries);

@@ -67,10 +67,10 @@ class Chain {
   std::vector<State> states_{State{}};
 };
 
-std::unique_ptr<Ledger> ledger_on(const TemporaryFolder& folder, BlockNumber history_blocks) {
+std::unique_ptr<Ledger> ledger_on(const TemporaryFolder& folder, HistoryLimit history) {
   auto store = kv::tikv::store_under_test(kv::open_rocksdb((folder.path() / "data").string()));
   EXPECT_TRUE(store) << store.error().text;
-  return std::move(*Ledger::open(std::move(*store), genesis_of(), history_blocks));
+  return std::move(*Ledger::open(std::move(*store), genesis_of(), history));
 }
 
 TEST(StateHistory, GivesTheStateAfterEachBlock) {
@@ -85,6 +85,45 @@ TEST(StateHistory, GivesTheStateAfterEachBlock) {
     ledger->settle();
     for (BlockNumber number = 1; number <= 40; ++number) chain.check(*ledger, number);  // out of tables
     EXPECT_EQ(StateAt(ledger->view(), 41).get(some_keys()[0]).error().code, Code::not_found);
+  }
+}
+
+// Test blocks are one second apart.
+TEST(StateHistory, KeepsAPeriodAcrossRestartsAndNeverClaimsWhatIsGone) {
+  const TemporaryFolder folder("history");
+  Chain chain;
+  const auto expect_oldest = [&](HistoryLimit limit, int added_count, BlockNumber oldest) {
+    const auto ledger = ledger_on(folder, limit);
+    chain.append(*ledger, added_count);
+    ledger->settle();
+    for (BlockNumber number = oldest; number <= ledger->view()->head().number; ++number) chain.check(*ledger, number);
+    EXPECT_FALSE(ledger->view()->keeps_state_of(oldest - 1)) << oldest;
+  };
+  expect_oldest({5}, 10, 5);
+  expect_oldest({5, 12}, 0, 5);
+  expect_oldest({5, 12}, 20, 18);
+  expect_oldest({5, 12}, 3, 21);
+  expect_oldest({20, 12}, 10, 23);
+  expect_oldest({5, 100}, 2, 23);
+  expect_oldest({100}, 2, 23);
+  expect_oldest({5}, 0, 42);
+}
+
+TEST(StateHistory, APeriodOfManyBlocksStartsSlightlyEarlyAndNeverLate) {
+  const auto ledger = Ledger::open(kv::open_memory(), genesis_of()).value();
+  constexpr TimeMs kLengthMs = 60'000;
+  TrailingPeriod period = TrailingPeriod::load(*ledger->view(), 0, kLengthMs).value();
+  Prng prng(3);
+  std::vector<TimeMs> times{genesis_of().timestamp_ms};
+  for (BlockNumber number = 1; number <= 100'000; ++number) {
+    times.push_back(times.back() + 1 + static_cast<TimeMs>(prng.below(number % 20'000 == 0 ? 200'000 : 20)));
+    period.add(number, times.back());
+    const auto last_before = [&](TimeMs time_ms) {
+      return std::max<BlockNumber>(std::ranges::upper_bound(times, time_ms) - times.begin() - 1, 0);
+    };
+    ASSERT_LE(period.first_block(), last_before(times.back() - kLengthMs)) << number;
+    const TimeMs exact_ms = times[static_cast<std::size_t>(last_before(times.back() - kLengthMs))];
+    ASSERT_GE(period.first_block(), last_before(exact_ms - (kLengthMs / 256))) << number;
   }
 }
 

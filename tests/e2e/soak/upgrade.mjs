@@ -7,7 +7,8 @@ import { hanse } from '../harness/chain.mjs';
 import { checkInvariants } from '../operations/invariants.mjs';
 import { mustDecide } from '../operations/members.mjs';
 
-const kFeatures = ['feature_execution_v2', 'feature_tx_identity_v2', 'feature_messages_v2', 'feature_wasm', 'feature_confidential_payments'];
+const kFeatures = ['feature_execution_v2', 'feature_tx_identity_v2', 'feature_messages_v2', 'feature_wasm', 'feature_confidential_payments',
+  'feature_timed_governance'];
 
 async function enableFabricRules(network) {
   const [first, second] = [network.newPath('update'), network.newPath('update')];

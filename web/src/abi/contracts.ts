@@ -86,6 +86,7 @@ const KNOWN = entriesOf([
   'function createRmNodeProposal(string node, uint256 blocks)',
   'function createSetSysConfigProposal(string key, string value, uint256 blocks)',
   `function createProposal(${CHANGE}[] changes, uint256 blocks)`,
+  `function createTimedProposal(${CHANGE}[] changes, uint256 seconds_)`,
   'function voteProposal(uint256 id, bool agrees)',
   'function revokeProposal(uint256 id)',
   ...WELL_KNOWN,

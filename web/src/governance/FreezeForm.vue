@@ -11,10 +11,12 @@ import { builtInOrder, type Order } from '../keys/send';
 import { count } from '../text/format';
 import { t } from '../text/language';
 import { hasExecutionV2 } from './changes';
-import { VOTING_BLOCKS } from './committee';
+import { isTimed, VOTING_BLOCKS } from './committee';
 
 const address = ref(''),
   isUndecided = ref(false);
+const period = (): string =>
+  isTimed() ? t('7 days', '7 天') : t(`${count(VOTING_BLOCKS)} blocks`, `${count(VOTING_BLOCKS)} 个区块`);
 const noteOutcome = ({ output }: { output: string }): void => {
   isUndecided.value = BigInt(output) === 1n;
 };
@@ -26,8 +28,8 @@ const order = (isFrozen: boolean): Order =>
   <p class="faint">
     {{
       t(
-        `One governor can freeze an account for up to ${count(VOTING_BLOCKS)} blocks, and unfreeze it. Freezing is also a vote to keep it frozen; once that vote passes, unfreezing needs a vote too.`,
-        `单个委员可以冻结账户（最长 ${count(VOTING_BLOCKS)} 个区块），也可以解冻。冻结同时视为赞成长期冻结；该提案通过后，解冻也须投票。`,
+        `One governor can freeze an account for up to ${period()}, and unfreeze it. Freezing is also a vote to keep it frozen; once that vote passes, unfreezing needs a vote too.`,
+        `单个委员可以冻结账户（最长 ${period()}），也可以解冻。冻结同时视为赞成长期冻结；该提案通过后，解冻也须投票。`,
       )
     }}
     {{

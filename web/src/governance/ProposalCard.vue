@@ -9,7 +9,7 @@ import { useQuery } from '../api/query';
 import AddressLink from '../components/AddressLink.vue';
 import SendButton from '../components/SendButton.vue';
 import { account } from '../keys/accounts';
-import { count, cut, visible } from '../text/format';
+import { count, cut, timeWithZone, visible } from '../text/format';
 import { t } from '../text/language';
 import { word } from '../text/words';
 import { effectOf, newGroupIn, type Effect } from './changes';
@@ -53,7 +53,12 @@ const after = useQuery(
         word(proposal.state)
       }}</span>
       <span class="faint">{{ t('proposed by', '发起人') }} <AddressLink :address="proposal.proposer" /></span>
-      <span v-if="isOpen" class="faint">{{ t('open until block', '截止块高') }} {{ count(proposal.deadline) }}</span>
+      <span v-if="isOpen && proposal.expiresMs" class="faint"
+        >{{ t('open until', '截止时间') }} {{ timeWithZone(proposal.expiresMs) }}</span
+      >
+      <span v-else-if="isOpen" class="faint"
+        >{{ t('open until block', '截止块高') }} {{ count(proposal.deadline) }}</span
+      >
     </div>
     <template v-for="(effect, i) in effects" :key="i">
       <p class="wraps" data-effect>

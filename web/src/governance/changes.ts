@@ -8,7 +8,7 @@ import type { Order } from '../keys/send';
 import { coins, count } from '../text/format';
 import { t } from '../text/language';
 import { word } from '../text/words';
-import { committeeOrder, VOTING_BLOCKS, type Change, type Committee } from './committee';
+import { committeeOrder, isTimed, VOTING_BLOCKS, VOTING_SECONDS, type Change, type Committee } from './committee';
 
 const ZERO = `0x${'0'.repeat(40)}`,
   ACCOUNT_STATES = ['normal', 'frozen', 'abolished'];
@@ -29,7 +29,15 @@ export interface Kind {
   title: string;
   note?: string;
   fields: Field[];
-  call: (values: Value[]) => [method: string, ...values: Value[]];
+  change: (values: Value[]) => Value[];
+  /** The call of FISCO BCOS's function for this change, which older committees need. */
+  call?: (values: Value[]) => [method: string, ...values: Value[]];
+}
+
+type ChangeFields = Partial<Record<'account' | 'contract' | 'name' | 'value' | 'weight' | 'rate' | 'adds', Value>>;
+function changeOf(type: bigint, fields: ChangeFields): Value[] {
+  const { account = ZERO, contract = ZERO, name = '', value = '', weight = 0n, rate = 0n, adds = false } = fields;
+  return [type, account, contract, name, value, weight, rate, adds];
 }
 
 /** `name` is that of `hanse proposal new`. */
@@ -44,6 +52,7 @@ export function kinds(): Kind[] {
       name: 'setting',
       title: t('Change a setting', '修改系统配置'),
       call: values => ['createSetSysConfigProposal', ...values],
+      change: ([name, value]) => changeOf(41n, { name, value }),
       fields: [
         { label: t('Key', '配置项'), type: 'string', choices: keys },
         { label: t('Value', '值'), type: 'string' },
@@ -53,24 +62,28 @@ export function kinds(): Kind[] {
       name: 'node',
       title: t('Add a node or change its weight', '添加节点或修改权重'),
       call: values => ['createSetConsensusWeightProposal', ...values, true],
+      change: ([name, weight]) => changeOf(51n, { name, weight, adds: true }),
       fields: [node, { label: t('Weight (0 for an observer)', '权重（0 表示观察节点）'), type: 'uint32' }],
     },
     {
       name: 'remove-node',
       title: t('Remove a node', '移除节点'),
       call: values => ['createRmNodeProposal', ...values],
+      change: ([name]) => changeOf(52n, { name }),
       fields: [node],
     },
     {
       name: 'governor',
       title: t('Add, update or remove a governor', '变更治理委员'),
       call: values => ['createUpdateGovernorProposal', ...values],
+      change: ([address, weight]) => changeOf(11n, { account: address, weight }),
       fields: [account, { label: t('Weight (0 to remove)', '权重（0 表示移除）'), type: 'uint32' }],
     },
     {
       name: 'rates',
       title: t('Change voting thresholds', '修改投票阈值'),
       call: values => ['createSetRateProposal', ...values],
+      change: ([weight, rate]) => changeOf(12n, { weight, rate }),
       fields: [
         { label: t('Participation threshold (%)', '参与阈值（%）'), type: 'uint8' },
         { label: t('Approval threshold (%)', '通过阈值（%）'), type: 'uint8' },
@@ -80,12 +93,14 @@ export function kinds(): Kind[] {
       name: 'deployers',
       title: t('Deployment policy', '部署策略'),
       call: values => ['createSetDeployAuthTypeProposal', ...values],
+      change: ([weight]) => changeOf(21n, { weight }),
       fields: [{ label: t('Policy', '策略'), type: 'uint8', choices: deployers().map((name, i) => [String(i), name]) }],
     },
     {
       name: 'deployer',
       title: t('Deployment permission', '账户部署权限'),
       call: ([address, right]) => ['createModifyDeployAuthProposal', address, right === 1n],
+      change: ([address, right]) => changeOf(22n, { account: address, adds: right === 1n }),
       fields: [
         account,
         {
@@ -102,16 +117,15 @@ export function kinds(): Kind[] {
       name: 'admin',
       title: t('Change a contract administrator', '重置合约管理员'),
       call: ([contract, address]) => ['createResetAdminProposal', address, contract],
+      change: ([contract, address]) => changeOf(31n, { account: address, contract }),
       fields: [{ label: t('Contract', '合约'), type: 'address' }, account],
     },
     {
       name: 'account',
       title: t('Freeze, unfreeze or abolish an account', '冻结、解冻或废止账户'),
       fields: [account, { label: t('Status', '状态'), type: 'string', choices: ACCOUNT_STATES }],
-      call: ([address, state]) => [
-        'createProposal',
-        [[61n, address, ZERO, state, '', BigInt(ACCOUNT_STATES.indexOf(String(state))), 0n, false]],
-      ],
+      change: ([address, name]) =>
+        changeOf(61n, { account: address, name, weight: BigInt(ACCOUNT_STATES.indexOf(String(name))) }),
     },
     {
       name: 'mint',
@@ -126,7 +140,7 @@ export function kinds(): Kind[] {
             'Upgrade every node, then set feature_execution_v2 to 1 to enable minting.',
             '请在所有节点升级后，先将 feature_execution_v2 设为 1。',
           ),
-      call: ([address, amount]) => ['createProposal', [[102n, address, ZERO, '', String(amount), 0n, 0n, false]]],
+      change: ([address, amount]) => changeOf(102n, { account: address, value: String(amount) }),
     },
   ];
 }
@@ -147,8 +161,10 @@ export function proposalOrder(kind: Kind, typed: string[]): Order {
       ? hexOf(status.value!.members.find(one => one.name === text)?.id ?? text, 64).slice(2)
       : valueOf({ name: label, type }, text);
   });
-  const [method, ...given] = kind.call(values);
-  return committeeOrder(method, [...given, VOTING_BLOCKS], 'new', [kind.name, ...values.map(String)]);
+  const words = [kind.name, ...values.map(String)];
+  if (isTimed()) return committeeOrder('createTimedProposal', [[kind.change(values)], VOTING_SECONDS], 'new', words);
+  const [method, ...given] = kind.call?.(values) ?? ['createProposal', [kind.change(values)]];
+  return committeeOrder(method, [...given, VOTING_BLOCKS], 'new', words);
 }
 
 /** `members`: those of the group afterwards, where it changes them. */
@@ -183,7 +199,14 @@ function effectOnNode(id: string, weight?: number): Effect {
 
 function effectOnSetting(key: string, value: string): Effect {
   const effect = { what: key, now: setting(key) || '–', then: value };
-  const newFeatures = ['execution_v2', 'messages_v2', 'wasm', 'tx_identity_v2', 'confidential_payments'];
+  const newFeatures = [
+    'execution_v2',
+    'messages_v2',
+    'wasm',
+    'tx_identity_v2',
+    'confidential_payments',
+    'timed_governance',
+  ];
   if (newFeatures.some(name => key === `feature_${name}`))
     return {
       ...effect,

@@ -5,12 +5,15 @@ import { encodeCall, entryOf } from '../abi/coding';
 import { CHANGE, COMMITTEE, COMMITTEE_MANAGER, known, PROPOSALS, read } from '../abi/contracts';
 import type { Value } from '../abi/values';
 import { command, folder } from '../api/equivalents';
-import { group, web3 } from '../api/node';
+import { group, setting, web3 } from '../api/node';
 import { fromOption } from '../keys/accounts';
 import type { Order } from '../keys/send';
 
 export const STATES = ['none', 'open', 'passed', 'rejected', 'withdrawn', 'expired'];
 export const VOTING_BLOCKS = 604_800n;
+export const VOTING_SECONDS = 604_800n;
+const NO_LAST_BLOCK = Number.MAX_SAFE_INTEGER;
+export const isTimed = (): boolean => setting('feature_timed_governance') === '1';
 
 export interface Committee {
   voted: number;
@@ -31,6 +34,8 @@ export interface Proposal {
   id: number;
   proposer: string;
   deadline: number;
+  /** Set if the proposal expires at a time instead of after the block `deadline`. */
+  expiresMs?: number;
   state: string;
   agree: string[];
   against: string[];
@@ -66,7 +71,22 @@ export async function readProposal(id: number): Promise<Proposal> {
     [await read<Change>(PROPOSALS, `getProposalChange(uint256) returns ${CHANGE}`, id)],
     [],
   ]);
-  return { id, proposer, deadline: Number(deadline), state: STATES[Number(state)], agree, against, changes, replaced };
+  const proposal = {
+    id,
+    proposer,
+    deadline: Number(deadline),
+    state: STATES[Number(state)],
+    agree,
+    against,
+    changes,
+    replaced,
+  };
+  if (proposal.deadline !== NO_LAST_BLOCK) return proposal;
+  const [expiry] = await read<[bigint]>(PROPOSALS, 'getProposalExpiry(uint256) returns (uint256)', id);
+  const expiresMs = Number(expiry) * 1000;
+  // The contract knows only the time of the latest block, which on an idle chain can be long ago.
+  const hasExpired = proposal.state === 'open' && expiresMs + 1000 <= Date.now();
+  return { ...proposal, expiresMs, state: hasExpired ? 'expired' : proposal.state };
 }
 
 /** `verb` and `words`: of `hanse proposal`, around the folder. */

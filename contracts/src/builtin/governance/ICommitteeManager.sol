@@ -88,6 +88,14 @@ interface ICommitteeManager {
     /// @return id The proposal's ID.
     function createProposal(ProposedChange[] calldata changes, uint256 votingBlocks) external returns (uint256 id);
 
+    /// @notice Proposes changes with a voting period in seconds. Needs the feature `timed_governance`.
+    /// @param changes The proposal's changes.
+    /// @param votingSeconds The voting period, from 1 second to 365 days.
+    /// @return id The proposal's ID.
+    function createTimedProposal(ProposedChange[] calldata changes, uint256 votingSeconds)
+        external
+        returns (uint256 id);
+
     /// @notice Requests new signers for the caller's governor.
     /// @param signers The accounts that sign for the governor.
     /// @param needed The number of signers that must agree.

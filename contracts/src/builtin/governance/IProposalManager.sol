@@ -122,6 +122,11 @@ interface IProposalManager {
             uint256 totalWeight
         );
 
+    /// @notice Returns when a proposal expires. Needs the feature `timed_governance`.
+    /// @param id The proposal's ID.
+    /// @return expiry The last second in which a block may decide it, or 0 if its period is counted in blocks.
+    function getProposalExpiry(uint256 id) external view returns (uint256 expiry);
+
     /// @notice Returns a proposal's status.
     /// @param id The proposal's ID.
     /// @return status The status.

@@ -33,14 +33,22 @@ class Arguments {
   Result<void> propose(std::vector<ProposedChange> changes) {
     const U256 blocks = number();
     if (error_) return std::unexpected(*error_);
-    const auto id = TRY(precompiled::propose(
-        call_, std::move(changes),
-        static_cast<BlockNumber>(std::min(blocks, U256(std::numeric_limits<BlockNumber>::max())).limbs[0])));
-    call_.results = abi::encode({U256(id)});
-    return {};
+    return submit(std::move(changes),
+                  {static_cast<BlockNumber>(std::min(blocks, U256(std::numeric_limits<BlockNumber>::max())).limbs[0])});
+  }
+  // Does the same with a voting period in seconds.
+  Result<void> propose_timed(std::vector<ProposedChange> changes) {
+    const std::int64_t seconds = small();
+    if (error_) return std::unexpected(*error_);
+    if (seconds == 0 || seconds > kVotingSecondsMax)
+      return fail(Code::refused, "the voting period must be from 1 to {} seconds", kVotingSecondsMax);
+    return submit(std::move(changes), {.seconds = seconds});
   }
 
  private:
+  Result<void> submit(std::vector<ProposedChange> changes, const Period& period) {
+    return set_results(call_, {U256(TRY(precompiled::propose(call_, std::move(changes), period)))});
+  }
   template <class T>
   T read(Result<T> argument) {
     if (argument) return std::move(*argument);
@@ -175,7 +183,7 @@ Result<void> check_accounts(Call& call, Changes changes) {
   return {};
 }
 
-Result<void> propose_several(Call& call) {
+Result<std::vector<ProposedChange>> changes_in(Call& call) {
   auto list = TRY(call.list(call.arguments));
   if (list.size > kChangesMax) return fail(Code::refused, "a proposal must contain 1 to {} changes", kChangesMax);
   std::vector<ProposedChange> changes;
@@ -184,7 +192,20 @@ Result<void> propose_several(Call& call) {
     changes.push_back(TRY(change_in(call, list.items)));
   }
   TRY(check_accounts(call, changes));
+  return changes;
+}
+
+Result<void> propose_several(Call& call) {
+  auto changes = TRY(changes_in(call));
   return Arguments(call).propose(std::move(changes));
+}
+
+Result<void> propose_for_seconds(Call& call) {
+  if (!call.is_timed()) return no_such_function();
+  auto changes = TRY(changes_in(call));
+  if (call.committee_rules() == 0 && (changes.size() != 1 || changes.front().type >= account_status))
+    return fail(Code::refused, "the committee's rules do not support this proposal; upgrade them first");
+  return Arguments(call).propose_timed(std::move(changes));
 }
 
 Result<std::uint64_t> id_in(Call& call) {
@@ -224,6 +245,8 @@ constexpr Function kCommitteeFunctions[] = {
     {"createRmNodeProposal(string,uint256)", 0, propose_node_removal},
     {"createProposal((uint8,address,address,string,string,uint32,uint8,bool)[],uint256)", 0, propose_several, false,
      false, 1},
+    {"createTimedProposal((uint8,address,address,string,string,uint32,uint8,bool)[],uint256)", 0, propose_for_seconds,
+     false, true},
     {"setSigners(address[],uint32)", 0, set_signers, false, false, 1},
     {"voteProposal(uint256,bool)", 0, vote_proposal},
     {"revokeProposal(uint256)", 0, revoke_proposal},

@@ -136,9 +136,9 @@ ShownChange shown_change(const CommitteeProposal& proposal) {
   return {type, resource_of(*shown)};
 }
 
-ProposalStatus status_at(const CommitteeProposal& proposal, const Committee& committee, BlockNumber number) {
+ProposalStatus status_at(const CommitteeProposal& proposal, const Committee& committee, const Moment& now) {
   if (proposal.status != ProposalStatus::open) return proposal.status;
-  if (number > proposal.deadline) return ProposalStatus::expired;
+  if (proposal.expiry().has_passed(now)) return ProposalStatus::expired;
   if (PLANTED_IN_COMMITTEE(leavers_count)) return ProposalStatus::open;
   const Governor* proposer = governor_of(committee, proposal.proposer);
   return proposer && proposer->since <= proposal.at ? ProposalStatus::open : ProposalStatus::withdrawn;

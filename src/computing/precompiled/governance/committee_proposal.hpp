@@ -11,6 +11,7 @@
 
 #include <map>
 
+#include "base/duration.hpp"
 #include "computing/precompiled/governance/committee.hpp"
 
 namespace hanse::precompiled {
@@ -88,7 +89,9 @@ struct CommitteeProposal {
   std::vector<std::string> replaced;  // If it passed, the previous value for each change (value_before).
   BlockNumber decided = 0;            // passed, rejected or withdrawn in this block
   std::uint64_t agreed = 0, disagreed = 0, weight = 0;  // The weights at the decision. `weight` is the total.
+  std::int64_t deadline_s = 0;                          // Needs Feature::timed_governance.
 
+  Deadline expiry() const { return {deadline, deadline_s}; }
   std::vector<ProposedChange> changes() const {
     std::vector<ProposedChange> all{change};
     all.insert(all.end(), more.begin(), more.end());
@@ -97,7 +100,7 @@ struct CommitteeProposal {
   static void fields(auto& self, auto&& field) {
     field(1, self.change), field(2, self.proposer), field(3, self.deadline), field(4, self.status), field(5, self.at);
     field(6, self.votes), field(7, self.more), field(8, self.replaced), field(9, self.decided), field(10, self.agreed);
-    field(11, self.disagreed), field(12, self.weight);
+    field(11, self.disagreed), field(12, self.weight), field(13, self.deadline_s);
   }
 };
 
@@ -111,7 +114,7 @@ struct ShownChange {
 ShownChange shown_change(const CommitteeProposal& proposal);
 
 // Returns the effective status at a block. A passed deadline or a departed proposer closes a proposal without a write.
-ProposalStatus status_at(const CommitteeProposal& proposal, const Committee& committee, BlockNumber number);
+ProposalStatus status_at(const CommitteeProposal& proposal, const Committee& committee, const Moment& now);
 
 std::string_view text_of(ProposalStatus status);
 
@@ -157,12 +160,12 @@ Result<std::uint64_t> last_proposal_for(Call& call, ProposalType type, const Add
 
 constexpr BlockNumber kVotingBlocks = 604'800;  // what FISCO BCOS's SDK asks for
 constexpr BlockNumber kVotingBlocksMax = 10'000'000;
+constexpr std::int64_t kVotingSeconds = 7 * kDaySeconds, kVotingSecondsMax = 365 * kDaySeconds;
 
 // Creates a proposal with the caller's vote in favour and returns its id. If that vote suffices, the changes are
 // applied in the same call. Fails with refused if the caller is not a governor, a proposal on the same subject is open,
 // or the changes cannot be applied in order.
-Result<std::uint64_t> propose(Call& call, std::vector<ProposedChange> changes,
-                              BlockNumber voting_blocks = kVotingBlocks);
+Result<std::uint64_t> propose(Call& call, std::vector<ProposedChange> changes, const Period& period);
 Result<void> vote(Call& call, std::uint64_t id, bool agrees);
 Result<void> withdraw(Call& call, std::uint64_t id);
 // Removes the caller's vote in favour of an open proposal, if there is one. A proposal that is left without a vote in

@@ -4,6 +4,7 @@
 
 #include "base/prng.hpp"
 #include "computing/precompiled/governance/committee_fixture.hpp"
+#include "computing/precompiled/governance/committee_record.hpp"
 
 namespace hanse::precompiled {
 namespace {
@@ -136,6 +137,44 @@ TEST_P(CommitteeVotes, VotesOfThoseWhoLeftAndLateVotesCountForNothing) {
   EXPECT_FALSE(vote(3, setting));
   EXPECT_NE(refusal.find("expired after block"), std::string::npos) << refusal;
   EXPECT_EQ(next().tx_count_limit, config.tx_count_limit);
+}
+
+TEST_P(CommitteeVotes, ATimedProposalExpiresByBlockTimeAlone) {
+  const auto propose_for = [&](std::uint64_t seconds) {
+    const ProposedChange change{.type = ProposalType::setting, .name = "tx_count_limit", .value = "2000"};
+    return propose(0, "createTimedProposal((uint8,address,address,string,string,uint32,uint8,bool)[],uint256)",
+                   {abi::list(std::vector<abi::Value>{abi::Tail{abi::encode(members_of(change))}}), U256(seconds)});
+  };
+  block.time_s = 1'800'000'000;
+  for (const std::uint64_t seconds : {std::uint64_t{0}, std::uint64_t{kVotingSecondsMax + 1}, ~std::uint64_t{0}})
+    EXPECT_EQ(propose_for(seconds), 0u) << seconds;
+  const std::uint64_t id = propose_for(60);
+  ASSERT_EQ(id, 1u) << refusal;
+  EXPECT_EQ(ask_number(kProposalManager, "getProposalExpiry(uint256)", {U256(id)}), 1'800'000'060u);
+  block.number += 2 * kVotingBlocksMax;
+  block.time_s += 60;
+  EXPECT_TRUE(vote(1, id)) << refusal;
+  EXPECT_EQ(propose_for(60), 0u);
+  EXPECT_EQ(refusal, "conflicting proposal 1 is open until 2027-01-15T08:01:00Z; vote on it or withdraw it first");
+  block.time_s += 1;
+  EXPECT_EQ(status(id), expired);
+  EXPECT_FALSE(vote(2, id));
+  EXPECT_EQ(refusal, "proposal 1 expired at 2027-01-15T08:01:00Z");
+  EXPECT_EQ(propose_for(60), 2u) << refusal;
+}
+
+// Older releases run such a group too.
+TEST_P(CommitteeVotes, WithoutTheFeatureTheTimedFunctionsAreUnknown) {
+  config.features.bits &= ~(1ull << static_cast<int>(Feature::timed_governance));
+  for (const auto& [contract, signature] :
+       {std::pair(kCommitteeManager,
+                  "createTimedProposal((uint8,address,address,string,string,uint32,uint8,bool)[],uint256)"),
+        std::pair(kProposalManager, "getProposalExpiry(uint256)")}) {
+    const vm::Outcome here = call(contract, signature, {U256(1)}), there = call(contract, "unknown()", {U256(1)});
+    EXPECT_NE(here.ending, vm::Ending::success);
+    EXPECT_EQ(here.output, there.output);
+    EXPECT_EQ(here.gas_used, there.gas_used);
+  }
 }
 
 TEST_P(CommitteeVotes, ThoseWhoLeaveTakeTheirProposalsAlong) {

@@ -57,7 +57,8 @@ Result<std::string> permission_of_change(Call& call, const ProposedChange& chang
   const auto permissions = TRY(permissions_of(call, change.type == administrator ? change.contract : change.account));
   if (change.type == administrator) return to_hex0x(permissions.admin.value_or(Address{}));
   if (permissions.frozen_until != 0 && permissions.status != AccountStatus::normal)
-    return fmt::format("frozen until block {}", permissions.frozen_until);
+    return permissions.end_of_freeze().is_timed() ? fmt::format("frozen until {}", permissions.end_of_freeze().text())
+                                                  : fmt::format("frozen until block {}", permissions.frozen_until);
   return text_of_weight(static_cast<std::uint64_t>(permissions.status));
 }
 

@@ -117,7 +117,7 @@ Voters voters_shown(const CommitteeProposal& proposal, ProposalStatus status, co
 Result<ProposalView> view_proposal(Call& call, const Committee& committee, std::uint64_t id) {
   auto proposal = TRY(proposal_of(call, id));
   if (!proposal) return ProposalView{};
-  const ProposalStatus status = status_at(*proposal, committee, call.number);
+  const ProposalStatus status = status_at(*proposal, committee, call.now());
   Voters voters = voters_shown(*proposal, status, committee);
   return ProposalView{std::move(*proposal), status, std::move(voters)};
 }
@@ -168,6 +168,12 @@ Result<void> get_proposals(Call& call) {
 Result<void> get_status(Call& call) {
   const auto view = view_requested_proposal(call);
   return view ? answer(call, static_cast<std::int64_t>(view->status)) : pass(view);
+}
+
+// Returns 0 for a proposal that expires after a number of blocks.
+Result<void> get_expiry(Call& call) {
+  if (!call.is_timed()) return no_such_function();
+  return answer(call, TRY(view_requested_proposal(call)).proposal.deadline_s);
 }
 
 Result<void> refresh_status(Call& call) {
@@ -221,6 +227,7 @@ constexpr Function kProposalFunctions[] = {
     {"getProposalInfoList(uint256,uint256)", 0, get_proposals},
     {"getProposalChange(uint256)", 0, get_change},
     {"getProposalRecord(uint256)", 0, get_record, false, false, 1},
+    {"getProposalExpiry(uint256)", 0, get_expiry, false, true},
     {"getProposalStatus(uint256)", 0, get_status},
     {"refreshProposalStatus(uint256)", 0, refresh_status},
     {"getIdByTypeAndResourceId(uint8,address)", 0, get_last_id},

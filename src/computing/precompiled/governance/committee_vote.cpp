@@ -112,9 +112,11 @@ Result<OpenProposal> open_proposal(Call& call, std::uint64_t id) {
   auto committee = TRY(committee_of_caller(call));
   auto proposal = TRY(proposal_of(call, id));
   if (!proposal) return fail(Code::not_found, "there is no proposal {}", id);
-  ProposalStatus status = status_at(*proposal, committee, call.number);
+  ProposalStatus status = status_at(*proposal, committee, call.now());
   if (PLANTED_IN_COMMITTEE(expiry_forgotten) && status == ProposalStatus::expired) status = ProposalStatus::open;
   if (PLANTED_IN_COMMITTEE(withdrawn_can_pass) && status == ProposalStatus::withdrawn) status = ProposalStatus::open;
+  if (status == ProposalStatus::expired && proposal->expiry().is_timed())
+    return fail(Code::refused, "proposal {} expired at {}", id, proposal->expiry().text());
   if (status == ProposalStatus::expired)
     return fail(Code::refused, "proposal {} expired after block {}", id, proposal->deadline);
   if (status != ProposalStatus::open)
@@ -125,7 +127,10 @@ Result<OpenProposal> open_proposal(Call& call, std::uint64_t id) {
 Result<void> check_none_is_open(Call& call, const Committee& committee, BytesView subject) {
   const auto last = TRY(number_in(call, kLastProposals, subject));
   const auto proposal = TRY(proposal_of(call, last));
-  if (!proposal || status_at(*proposal, committee, call.number) != ProposalStatus::open) return {};
+  if (!proposal || status_at(*proposal, committee, call.now()) != ProposalStatus::open) return {};
+  if (proposal->expiry().is_timed())
+    return fail(Code::refused, "conflicting proposal {} is open until {}; vote on it or withdraw it first", last,
+                proposal->expiry().text());
   return fail(Code::refused, "conflicting proposal {} is open until block {}; vote on it or withdraw it first", last,
               proposal->deadline);
 }
@@ -178,8 +183,8 @@ Result<std::uint64_t> last_proposal_for(Call& call, ProposalType type, const Add
   return number_in(call, kLastProposals, subject_of(type, resource, name));
 }
 
-Result<std::uint64_t> propose(Call& call, std::vector<ProposedChange> changes, BlockNumber voting_blocks) {
-  if (voting_blocks < 0 || voting_blocks > kVotingBlocksMax)
+Result<std::uint64_t> propose(Call& call, std::vector<ProposedChange> changes, const Period& period) {
+  if (period.blocks < 0 || period.blocks > kVotingBlocksMax)
     return fail(Code::refused, "the voting period must be at most {} blocks", kVotingBlocksMax);
   if (changes.empty() || changes.size() > kChangesMax)
     return fail(Code::refused, "a proposal must contain 1 to {} changes", kChangesMax);
@@ -190,13 +195,15 @@ Result<std::uint64_t> propose(Call& call, std::vector<ProposedChange> changes, B
   const std::uint64_t id = TRY(proposal_count(call)) + 1;
   TRY(store_last(call, id, changes));
   const CommitteeVote own = vote_of(call, committee, true);
+  const Deadline deadline = period.after(call.now());
   CommitteeProposal proposal{
       .change = std::move(changes.front()),
       .proposer = own.governor,
-      .deadline = call.number + voting_blocks,
+      .deadline = deadline.last_block,
       .at = committee.change,
       .votes = {own},
-      .more = {std::make_move_iterator(changes.begin() + 1), std::make_move_iterator(changes.end())}};
+      .more = {std::make_move_iterator(changes.begin() + 1), std::make_move_iterator(changes.end())},
+      .deadline_s = deadline.time_s};
   TRY(count(call, id, proposal, committee));
   return id;
 }
@@ -229,7 +236,7 @@ Result<void> withdraw(Call& call, std::uint64_t id) {
 Result<void> retract_vote(Call& call, std::uint64_t id) {
   const auto committee = TRY(committee_of_caller(call));
   auto found = TRY(proposal_of(call, id));
-  if (!found || status_at(*found, committee, call.number) != ProposalStatus::open) return {};
+  if (!found || status_at(*found, committee, call.now()) != ProposalStatus::open) return {};
   CommitteeProposal& proposal = *found;
   const auto is_in_favour = [&](const CommitteeVote& vote) { return vote.agrees && counts(vote, committee); };
   const auto is_own = [&](const CommitteeVote& vote) { return is_in_favour(vote) && vote.voter() == voter_in(call); };
@@ -243,7 +250,7 @@ Result<ProposalStatus> settle(Call& call, std::uint64_t id) {
   const auto committee = TRY(committee_of(call));
   auto proposal = TRY(proposal_of(call, id));
   if (!proposal) return fail(Code::not_found, "there is no proposal {}", id);
-  const ProposalStatus status = status_at(*proposal, committee, call.number);
+  const ProposalStatus status = status_at(*proposal, committee, call.now());
   if (status != ProposalStatus::open || call.callee.is_static) return status;
   TRY(count(call, id, *proposal, committee));
   return proposal->status;

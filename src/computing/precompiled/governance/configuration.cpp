@@ -67,8 +67,8 @@ void change_planned_config(const GroupConfig& config, state::Journal& journal, v
   std::ignore = journal.set_row(kTable, key_after(config), tars::encode(next));
 }
 
-void end_suspensions(const GroupConfig& config, BlockNumber number, state::Journal& journal) {
-  auto next = after_suspensions(config, number);
+void end_suspensions(const GroupConfig& config, const Moment& now, state::Journal& journal) {
+  auto next = after_suspensions(config, now);
   if (!next) return;
   next->epoch = config.epoch + 1;
   journal.begin_transaction();

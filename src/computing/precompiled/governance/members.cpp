@@ -124,7 +124,8 @@ std::optional<Suspension> read_suspension(const Setting& setting) {
     number = *read;
     text.remove_prefix(std::min(end + 1, text.size()));
   }
-  return Suspension{*node, static_cast<BlockNumber>(numbers[0]), numbers[1], numbers[2]};
+  const auto time_s = static_cast<std::int64_t>(number_in(text, 0, Deadline::kTimeMax).value_or(0));
+  return Suspension{*node, {static_cast<BlockNumber>(numbers[0]), time_s}, numbers[1], numbers[2]};
 }
 
 std::vector<Suspension> suspensions_of(const GroupConfig& config) {
@@ -134,21 +135,22 @@ std::vector<Suspension> suspensions_of(const GroupConfig& config) {
   return all;
 }
 
-MemberRefusal suspend(GroupConfig& config, const NodeId& node, BlockNumber first_block, BlockNumber last_block) {
+MemberRefusal suspend(GroupConfig& config, const NodeId& node, BlockNumber first_block, const Deadline& end) {
   const Sealer* sealer = sealer_of(config, node);
   if (sealer == nullptr) return MemberRefusal::no_such_node;
-  Setting setting{suspension_key(node), fmt::format("{} {} {}", last_block, sealer->weight, sealer->term_weight),
+  Setting setting{suspension_key(node), fmt::format("{} {} {}", end.last_block, sealer->weight, sealer->term_weight),
                   first_block};
+  if (end.is_timed()) setting.value += fmt::format(" {}", end.time_s);
   if (const MemberRefusal refusal = add_observer(config, node); refusal != MemberRefusal::none) return refusal;
   config.settings.insert(std::ranges::upper_bound(config.settings, setting.key, {}, &Setting::key), std::move(setting));
   return MemberRefusal::none;
 }
 
 // A sealer stays an observer if restoring it would make the configuration invalid.
-std::optional<GroupConfig> after_suspensions(const GroupConfig& config, BlockNumber number) {
+std::optional<GroupConfig> after_suspensions(const GroupConfig& config, const Moment& now) {
   std::optional<GroupConfig> next;
   for (const Suspension& one : suspensions_of(config)) {
-    if (one.last_block > number) continue;
+    if (!one.end.has_passed({now.number + 1, now.time_s + 1})) continue;
     if (!next) next = config;
     forget_suspension(*next, one.node);
     GroupConfig with_it = *next;

@@ -7,6 +7,7 @@
 #include <string_view>
 
 #include "base/uint256.hpp"
+#include "computing/precompiled/deadline.hpp"
 #include "protocol/group_config.hpp"
 
 namespace hanse::precompiled {
@@ -31,19 +32,19 @@ MemberRefusal add_sealer(GroupConfig& config, const NodeId& node, Weight weight,
 MemberRefusal add_observer(GroupConfig& config, const NodeId& node);
 MemberRefusal remove_member(GroupConfig& config, const NodeId& node);
 
-// A sealer that is temporarily an observer. The setting "suspended.<node id>" stores the three numbers. Any other
+// A sealer that is temporarily an observer. The setting "suspended.<node id>" stores its numbers. Any other
 // decision about the node ends the suspension and determines its role.
 struct Suspension {
   NodeId node;
-  BlockNumber last_block = 0;  // without its vote
+  Deadline end;  // The last block, or the time from which a block is the last, without its vote.
   Weight weight = 0, term_weight = 0;
 };
 constexpr std::string_view kSuspended = "suspended.";
 std::optional<Suspension> read_suspension(const Setting& setting);
 std::vector<Suspension> suspensions_of(const GroupConfig& config);
-MemberRefusal suspend(GroupConfig& config, const NodeId& node, BlockNumber first_block, BlockNumber last_block);
-// Returns the configuration with the sealers restored whose suspension ends at block `number`, or nothing if none does.
-std::optional<GroupConfig> after_suspensions(const GroupConfig& config, BlockNumber number);
+MemberRefusal suspend(GroupConfig& config, const NodeId& node, BlockNumber first_block, const Deadline& end);
+// Returns the configuration with the sealers restored whose suspension ends at block `now`, or nothing if none does.
+std::optional<GroupConfig> after_suspensions(const GroupConfig& config, const Moment& now);
 
 // Fails with refused if the sealer would outweigh all others together. Under committee rules 0, also if the group
 // tolerated the loss of any sealer before but would not tolerate the loss of this one.

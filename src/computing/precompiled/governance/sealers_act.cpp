@@ -57,22 +57,36 @@ Result<void> read_committee(ConfigFile& file, SealersAct& act) {
   return {};
 }
 
-Result<void> read_suspended(ConfigFile& file, SealersAct& act) {
+// Returns the last block, unless the act has a time instead.
+Result<std::uint64_t> read_expiry(ConfigFile& file, SealersAct& act, bool has_times) {
+  const auto text = has_times ? file.find(kAct, "expires") : std::nullopt;
+  if (!text) return required_number(file, kAct, "last_block", kNumberMax);
+  act.expires_s = parse_rfc3339(*text).value_or(0) / 1000;
+  if (act.expires_s > 0 && act.expires_s <= Deadline::kTimeMax) return 0;
+  return fail_at(file, kAct, "expires", "must be a time such as 2030-01-31T12:00:00Z");
+}
+
+Result<void> read_suspended(ConfigFile& file, SealersAct& act, bool has_times) {
   const auto node = required(file, kSuspension, "node");
-  const auto blocks = required_number(file, kSuspension, "blocks", kActBlocksMax);
-  if (!node || !blocks) return node ? pass(blocks) : pass(node);
+  const bool is_timed = has_times && file.find(kSuspension, "seconds");
+  const auto length = is_timed ? required_number(file, kSuspension, "seconds", kActSecondsMax)
+                               : required_number(file, kSuspension, "blocks", kActBlocksMax);
+  if (!node || !length) return node ? pass(length) : pass(node);
   const auto id = node_in(*node);
   if (!id) return fail_at(file, kSuspension, "node", "must be a node ID of 128 hex digits");
   act.node = *id;
-  act.blocks = static_cast<BlockNumber>(*blocks);
+  (is_timed ? act.seconds : act.blocks) = static_cast<std::int64_t>(*length);
   return {};
 }
 
 }  // namespace
 
 std::string SealersAct::to_text() const {
-  std::string text = fmt::format("[act]\nchain_id = {}\ngroup_id = {}\nnumber = {}\nlast_block = {}\n", chain_id,
-                                 group_id, number, last_block);
+  std::string text = expires_s != 0 ? fmt::format("[act]\nchain_id = {}\ngroup_id = {}\nnumber = {}\nexpires = {}\n",
+                                                  chain_id, group_id, number, expiry().text())
+                                    : fmt::format("[act]\nchain_id = {}\ngroup_id = {}\nnumber = {}\nlast_block = {}\n",
+                                                  chain_id, group_id, number, last_block);
+  if (seconds != 0) return text + fmt::format("\n[suspension]\nnode = {}\nseconds = {}\n", to_hex(node), seconds);
   if (suspends()) return text + fmt::format("\n[suspension]\nnode = {}\nblocks = {}\n", to_hex(node), blocks);
   text += "\n[committee]\n";
   for (std::size_t i = 0; i < governors.size(); ++i)
@@ -80,20 +94,18 @@ std::string SealersAct::to_text() const {
   return text;
 }
 
-Result<SealersAct> SealersAct::read(ConfigFile& file) {
+Result<SealersAct> SealersAct::read(ConfigFile& file, bool has_times) {
   const auto chain = required(file, kAct, "chain_id"), group = required(file, kAct, "group_id");
   if (!chain || !group) return chain ? pass(group) : pass(chain);
-  const auto number = required_number(file, kAct, "number", kNumberMax),
-             last_block = required_number(file, kAct, "last_block", kNumberMax);
-  if (!number || !last_block) return number ? pass(last_block) : pass(number);
-  SealersAct act{*chain, *group, *number, static_cast<BlockNumber>(*last_block), {}, {}, 0};
-  TRY(file.keys(kCommitteeSection).empty() ? read_suspended(file, act) : read_committee(file, act));
+  SealersAct act{*chain, *group, TRY(required_number(file, kAct, "number", kNumberMax)), 0, {}, {}, 0};
+  act.last_block = static_cast<BlockNumber>(TRY(read_expiry(file, act, has_times)));
+  TRY(file.keys(kCommitteeSection).empty() ? read_suspended(file, act, has_times) : read_committee(file, act));
   return act;
 }
 
-Result<SealersAct> SealersAct::parse(std::string_view text) {
+Result<SealersAct> SealersAct::parse(std::string_view text, bool has_times) {
   auto file = TRY(ConfigFile::parse(text, kAct));
-  auto act = read(file);
+  auto act = read(file, has_times);
   if (!act) return act;
   return act->to_text() == text
              ? std::move(act)

@@ -35,11 +35,27 @@ Result<void> check_known(Call& call) {
   return count && *count != 0 ? Result<void>() : no_such_function();
 }
 
+Result<void> check_expiry(const Call& call, const SealersAct& act) {
+  const Deadline expiry = act.expiry();
+  if (expiry.is_timed()) {
+    if (expiry.has_passed(call.now()))
+      return fail(Code::refused, "the act expired at {}; create a new act", expiry.text());
+    // A query runs at the time of the latest block, which can be long ago.
+    if (call.is_question || expiry.time_s <= call.now().time_s + kActSecondsMax) return {};
+    return fail(Code::refused, "an act must expire within {}", duration_text(kActSecondsMax));
+  }
+  if (act.last_block < call.number)
+    return fail(Code::refused, "the act expired after block {}; create a new act", act.last_block);
+  if (act.last_block > call.number + kActBlocksMax)
+    return fail(Code::refused, "an act's last_block must be at most {} blocks ahead", kActBlocksMax);
+  return {};
+}
+
 // Parses the act in the first argument, and checks that it is this group's next act and has not expired.
 Result<SealersAct> due_act(Call& call) {
   const auto text = TRY(call.arguments.text());
   if (text.size() > kTextSizeMax) return fail(Code::too_large, "the act exceeds {} bytes", kTextSizeMax);
-  auto act = SealersAct::parse(text);
+  auto act = SealersAct::parse(text, call.is_timed());
   if (!act) return act;
   if (act->chain_id != call.config.chain_id || act->group_id != call.config.group_id)
     return fail(Code::refused, "the act is for group {} of chain {}", act->group_id, act->chain_id);
@@ -47,10 +63,7 @@ Result<SealersAct> due_act(Call& call) {
   if (act->number != count + 1)
     return fail(Code::refused, "the act has number {}, but the group expects number {}; create a new act", act->number,
                 count + 1);
-  if (act->last_block < call.number)
-    return fail(Code::refused, "the act expired after block {}; create a new act", act->last_block);
-  if (act->last_block > call.number + kActBlocksMax)
-    return fail(Code::refused, "an act's last_block must be at most {} blocks ahead", kActBlocksMax);
+  TRY(check_expiry(call, *act));
   return act;
 }
 
@@ -87,7 +100,7 @@ Result<Changes> new_committee(Call& call, const SealersAct& act, const GroupConf
   for (Governor& governor : committee.governors) {
     governor.since = committee.change;
     const auto permissions = TRY(permissions_of(call, governor.account));
-    if (permissions.status_at(call.number) != AccountStatus::normal)
+    if (permissions.status_at(call.now()) != AccountStatus::normal)
       return fail(Code::refused, "account {} is frozen or abolished, so it cannot be a governor",
                   to_hex0x(governor.account));
   }
@@ -104,7 +117,8 @@ Result<Changes> new_suspension(Call& call, const SealersAct& act, GroupConfig co
   if (!is_governed(config))
     return fail(Code::refused,
                 "anyone could undo a suspension in a group without a committee; create a committee first");
-  const MemberRefusal refusal = suspend(config, act.node, call.number + 1, call.number + act.blocks);
+  const MemberRefusal refusal =
+      suspend(config, act.node, call.number + 1, Period{act.blocks, act.seconds}.after(call.now()));
   if (refusal == MemberRefusal::no_such_node) return fail(Code::refused, "node {} is not a sealer", to_hex(act.node));
   if (refusal != MemberRefusal::none) return std::unexpected(literal_error(Code::refused, text_of(refusal)));
   return Changes{.committee = {}, .config = std::move(config)};

@@ -32,7 +32,7 @@ struct SealersActs : ContractFixture {
     contracts = precompiled::contracts(config);
     begin();
     journal->end_transaction(true);
-    end_suspensions(config, block.number, *journal);
+    end_suspensions(config, {block.number, block.time_s}, *journal);
     journal->begin_transaction();
   }
   void next_block() {
@@ -257,6 +257,39 @@ TEST_P(GovernedSealers, ASuspendedSealerComesBackByItself) {
   EXPECT_FALSE(setting_of(config, "suspended." + id(3)));
   EXPECT_EQ(config.epoch, 3u);
   EXPECT_TRUE(carry_out(suspension(2, 3), {0, 1, 3})) << refusal;
+}
+
+TEST_P(GovernedSealers, ATimedActExpiresAndEndsItsSuspensionByBlockTime) {
+  block.time_s = 1'800'000'000;
+  SealersAct act = suspension(3, 2, 0);
+  act.seconds = 60;
+  for (const std::int64_t offset_s : {std::int64_t{-1}, kActSecondsMax + 1}) {
+    act.expires_s = block.time_s + offset_s;
+    EXPECT_FALSE(carry_out(act, {0, 1, 2})) << offset_s;
+  }
+  act.expires_s = block.time_s;
+  block.number += 2 * kActBlocksMax;
+  ASSERT_TRUE(carry_out(act, {0, 1, 2})) << refusal;
+  for (const std::int64_t passed_s : {0, 59, 0, 1}) {
+    block.number += kActBlocksMax;
+    block.time_s += passed_s;
+    next_block();
+    EXPECT_FALSE(seals(3));
+  }
+  next_block();
+  EXPECT_TRUE(seals(3));
+}
+
+// Older releases run such a group too, and know only the keys for blocks.
+TEST_P(GovernedSealers, WithoutTheFeatureAnActHasNoTimes) {
+  config.features.bits &= ~(1ull << static_cast<int>(Feature::timed_governance));
+  SealersAct act = suspension(3, 2);
+  act.seconds = 60;
+  EXPECT_FALSE(carry_out(act, {0, 1, 2}));
+  EXPECT_TRUE(refusal.contains("blocks") && refusal.ends_with("is missing")) << refusal;
+  act.expires_s = 1'800'000'000;
+  EXPECT_FALSE(carry_out(act, {0, 1, 2}));
+  EXPECT_TRUE(refusal.contains("last_block") && refusal.ends_with("is missing")) << refusal;
 }
 
 // Two acts of one block, too, leave a quorum of all.

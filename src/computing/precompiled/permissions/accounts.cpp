@@ -19,6 +19,8 @@ struct StatusRequest {
   bool needs_cosigners = false;  // The caller's governor needs more than one signer.
 };
 
+Period usual_period(const Call& call) { return {kVotingBlocks, call.is_timed() ? kVotingSeconds : 0}; }
+
 struct OwnVote {
   std::uint64_t id = 0;
   bool is_complete = true;  // the governor agrees
@@ -41,8 +43,8 @@ Result<std::uint64_t> vote_for(Call& call, const StatusRequest& request) {
   const auto proposal = proposal_of(call, *last);
   const auto committee = committee_of(call);
   if (!proposal || !committee) return proposal ? pass(committee) : pass(proposal);
-  if (!*proposal || status_at(**proposal, *committee, call.number) != ProposalStatus::open)
-    return propose(call, {std::move(change)});
+  if (!*proposal || status_at(**proposal, *committee, call.now()) != ProposalStatus::open)
+    return propose(call, {std::move(change)}, usual_period(call));
   const bool has_voted = std::ranges::any_of((*proposal)->votes, [&](const CommitteeVote& vote) {
     return vote.voter() == call.callee.from && counts(vote, *committee);
   });
@@ -52,7 +54,8 @@ Result<std::uint64_t> vote_for(Call& call, const StatusRequest& request) {
 }
 
 Result<void> unfreeze(Call& call, const StatusRequest& request, const Permissions& before) {
-  TRY(set_permissions(call, request.account, {.frozen_until = before.frozen_until}));
+  TRY(set_permissions(call, request.account,
+                      {.frozen_until = before.frozen_until, .frozen_until_s = before.frozen_until_s}));
   return answer(call, 0);
 }
 
@@ -67,14 +70,20 @@ Result<void> decide(Call& call, const StatusRequest& request, const Permissions&
     return answer(call, kUndecided);
   }
   if (request.status == AccountStatus::normal && before.frozen_until != 0) return unfreeze(call, request, before);
-  const BlockNumber until = before.frozen_until == 0 ? call.number + kVotingBlocks : before.frozen_until;
-  if (request.status != AccountStatus::frozen || call.number > until) {
+  const Deadline until = before.frozen_until == 0 ? usual_period(call).after(call.now()) : before.end_of_freeze();
+  if (request.status != AccountStatus::frozen || until.has_passed(call.now())) {
     call.remark = fmt::format("proposal {} is open: more governors must approve it", id);
     return answer(call, kUndecided);
   }
-  TRY(set_permissions(call, request.account, {.status = AccountStatus::frozen, .frozen_until = until}));
+  TRY(set_permissions(
+      call, request.account,
+      {.status = AccountStatus::frozen, .frozen_until = until.last_block, .frozen_until_s = until.time_s}));
   call.remark =
-      fmt::format("frozen until block {}; to extend the freeze, more governors must approve proposal {}", until, id);
+      until.is_timed()
+          ? fmt::format("frozen until {}; to extend the freeze, more governors must approve proposal {}", until.text(),
+                        id)
+          : fmt::format("frozen until block {}; to extend the freeze, more governors must approve proposal {}",
+                        until.last_block, id);
   return answer(call, 0);
 }
 
@@ -95,7 +104,7 @@ Result<void> change_status(Call& call, const StatusRequest& request) {
   TRY(retract_opposite_votes(call, request));
   const auto before = TRY(permissions_of(call, request.account));
   const bool is_confirmed = before.frozen_until == 0, is_lifted = request.status == AccountStatus::normal;
-  if (before.status_at(call.number) == request.status && (is_confirmed || is_lifted)) return answer(call, 0);
+  if (before.status_at(call.now()) == request.status && (is_confirmed || is_lifted)) return answer(call, 0);
   if (is_confirmed || !is_lifted || request.needs_cosigners) return decide(call, request, before);
   return unfreeze(call, request, before);
 }
@@ -123,7 +132,7 @@ Result<void> get_status(Call& call) {
   const auto account = TRY(call.arguments.number());
   const auto permissions = TRY(permissions_of(call, address_in(account)));
   // A contract's status is reported by ContractAuth instead.
-  const auto status = permissions.admin ? AccountStatus::normal : permissions.status_at(call.number);
+  const auto status = permissions.admin ? AccountStatus::normal : permissions.status_at(call.now());
   return answer(call, static_cast<std::int64_t>(status));
 }
 

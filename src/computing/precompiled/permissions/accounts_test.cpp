@@ -21,6 +21,7 @@ struct Accounts : ContractFixture {
 
   Accounts() {
     config.features.set(Feature::governance);
+    config.features.bits &= ~(1ull << static_cast<int>(Feature::timed_governance));
     govern(3);
   }
   void govern(std::uint16_t count) {
@@ -67,6 +68,31 @@ TEST_P(Accounts, OneGovernorFreezesAtOnceButNotForEver) {
         << "only together, from then on: " << refusal;
     EXPECT_EQ(use(), again == 0 ? 0 : kFrozen);
   }
+}
+
+TEST_P(Accounts, ATimedFreezeLastsAWeekHoweverManyBlocksThatIs) {
+  config.features.set(Feature::timed_governance);
+  block.time_s = 1'800'000'000;
+  EXPECT_EQ(set_status(governor(0), 1), 0) << refusal;
+  EXPECT_EQ(remark, "frozen until 2027-01-22T08:00:00Z; to extend the freeze, more governors must approve proposal 1");
+  wait(10 * kVotingBlocks);
+  block.time_s += kVotingSeconds - 1;
+  EXPECT_EQ(set_status(governor(1), 0), 0);
+  EXPECT_EQ(set_status(governor(0), 1), 0) << "freezing again does not extend it";
+  block.time_s += 1;
+  EXPECT_EQ(use(), kFrozen);
+  block.time_s += 1;
+  EXPECT_EQ(use(), 0);
+  EXPECT_EQ(status(), 0);
+}
+
+TEST_P(Accounts, AFreezeFromBeforeTimedGovernanceEndsWithItsBlock) {
+  EXPECT_EQ(set_status(governor(0), 1), 0) << refusal;
+  config.features.set(Feature::timed_governance);
+  block.time_s += 10 * kVotingSeconds;
+  EXPECT_EQ(use(), kFrozen);
+  wait(kVotingBlocks + 1);
+  EXPECT_EQ(use(), 0);
 }
 
 TEST_P(Accounts, ASecondGovernorConfirmsAFreeze) {

@@ -20,8 +20,7 @@ class Gate {
   vm::Permission answer(bool creates) {
     if (!creates && !journal_.has_restricted()) return {};
     if (frame_.depth == 0 && !evm_.is_question() && journal_.is_restricted(frame_.from))
-      if (const AccountStatus status = stored(frame_.from).status_at(evm_.block().number);
-          status != AccountStatus::normal)
+      if (const AccountStatus status = stored(frame_.from).status_at(moment_of(evm_)); status != AccountStatus::normal)
         return account_refused(status);
     if (creates && !evm_.is_question() && !may_create())
       return refused(TransactionStatus::permission_denied, "Create permission denied.");
@@ -64,7 +63,7 @@ class Gate {
   // A frozen or abolished account can receive coins, but cannot become a contract or run delegated code (EIP-7702).
   vm::Permission check_restricted(bool creates) {
     const Permissions permissions = stored(frame_.to);
-    const AccountStatus status = permissions.status_at(evm_.block().number);
+    const AccountStatus status = permissions.status_at(moment_of(evm_));
     if (!permissions.admin)
       return status == AccountStatus::normal || (!creates && !has_code()) ? vm::Permission{} : account_refused(status);
     if (status == AccountStatus::frozen) return refused(TransactionStatus::contract_frozen, "Contract is frozen.");

@@ -28,12 +28,15 @@ struct Permissions {
   AccountStatus status = AccountStatus::normal;
   BlockNumber frozen_until = 0;  // The last block of a freeze by individual governors, or 0.
   Bytes rules;                   // of a contract's methods: selector(4) rule(1), in order
+  std::int64_t frozen_until_s = 0;  // With `frozen_until`, the Deadline of that freeze.
 
   static void fields(auto& self, auto&& field) {
     field(1, self.admin), field(2, self.status), field(3, self.frozen_until), field(4, self.rules);
+    field(5, self.frozen_until_s);
   }
-  AccountStatus status_at(BlockNumber number) const {
-    return frozen_until != 0 && number > frozen_until ? AccountStatus::normal : status;
+  Deadline end_of_freeze() const { return {frozen_until, frozen_until_s}; }
+  AccountStatus status_at(const Moment& now) const {
+    return frozen_until != 0 && end_of_freeze().has_passed(now) ? AccountStatus::normal : status;
   }
   AccessRule rule_of(const Selector& method) const;
   Result<void> set_rule(const Selector& method, AccessRule rule);  // Fails with refused beyond kMethodRulesMax.

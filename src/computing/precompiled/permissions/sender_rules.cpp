@@ -14,10 +14,10 @@ namespace {
 constexpr Address kActsContract = built_in(0x1005);
 constexpr std::size_t kFreeInputMax = 256u << 10;  // holds an act with the signatures of kSealerCountMax sealers
 
-std::optional<Code> rejection_in(const std::optional<BytesView>& row, BlockNumber number) {
+std::optional<Code> rejection_in(const std::optional<BytesView>& row, const Moment& now) {
   if (!row) return std::nullopt;
   const auto permissions = tars::decode<Permissions>(*row);
-  const AccountStatus status = permissions ? permissions->status_at(number) : AccountStatus::abolished;
+  const AccountStatus status = permissions ? permissions->status_at(now) : AccountStatus::abolished;
   if (status == AccountStatus::normal) return std::nullopt;
   return status == AccountStatus::frozen ? Code::sender_frozen : Code::sender_abolished;
 }
@@ -33,19 +33,19 @@ bool is_exempt_sender(const GroupConfig& config, const Transaction& tx, const st
 
 }  // namespace
 
-std::optional<Code> sender_rejection(const Address& sender, BlockNumber number, state::Journal& journal) {
+std::optional<Code> sender_rejection(const Address& sender, const Moment& now, state::Journal& journal) {
   if (!journal.is_restricted(sender)) return std::nullopt;
   const auto row = journal.row(kPermissionTable, sender);
-  return row ? rejection_in(*row, number) : std::nullopt;
+  return row ? rejection_in(*row, now) : std::nullopt;
 }
 
-Result<std::optional<Code>> sender_rejection(const Address& sender, BlockNumber number,
+Result<std::optional<Code>> sender_rejection(const Address& sender, const Moment& now,
                                              const state::StateReader& state) {
   const auto row = TRY(state.get(state::table_key(kPermissionTable, sender)));
-  return rejection_in(row, number);
+  return rejection_in(row, now);
 }
 
-std::vector<std::pair<Address, Code>> blocked_accounts(const state::StateDiff& diff, BlockNumber number) {
+std::vector<std::pair<Address, Code>> blocked_accounts(const state::StateDiff& diff, const Moment& now) {
   const Bytes prefix = state::table_key(kPermissionTable, {});
   const auto indices = std::views::iota(std::size_t{0}, diff.size());
   const auto is_before = [&](std::size_t i) { return std::ranges::lexicographical_compare(diff[i].key, prefix); };
@@ -53,7 +53,7 @@ std::vector<std::pair<Address, Code>> blocked_accounts(const state::StateDiff& d
   for (auto at = std::ranges::partition_point(indices, is_before); at != indices.end(); ++at) {
     const auto [key, row] = diff[*at];
     if (key.size() != prefix.size() + Address::kSize || !equal(key.first(prefix.size()), prefix)) break;
-    if (const auto code = rejection_in(row, number)) blocked.emplace_back(Address::of(key.last(Address::kSize)), *code);
+    if (const auto code = rejection_in(row, now)) blocked.emplace_back(Address::of(key.last(Address::kSize)), *code);
   }
   return blocked;
 }

@@ -4,18 +4,18 @@
 // from its journal, where a read error stays until the block ends.
 #pragma once
 
+#include "computing/precompiled/deadline.hpp"
 #include "protocol/transaction.hpp"
 #include "storage/state/journal.hpp"
 
 namespace hanse::precompiled {
 
-// Return sender_frozen or sender_abolished if the account may not send transactions in block `number`.
-std::optional<Code> sender_rejection(const Address& sender, BlockNumber number, state::Journal& journal);
-Result<std::optional<Code>> sender_rejection(const Address& sender, BlockNumber number,
-                                             const state::StateReader& state);
+// Return sender_frozen or sender_abolished if the account may not send transactions in block `now`.
+std::optional<Code> sender_rejection(const Address& sender, const Moment& now, state::Journal& journal);
+Result<std::optional<Code>> sender_rejection(const Address& sender, const Moment& now, const state::StateReader& state);
 
-// Returns the accounts whose permissions `diff` changes and that may not send transactions in block `number`.
-std::vector<std::pair<Address, Code>> blocked_accounts(const state::StateDiff& diff, BlockNumber number);
+// Returns the accounts whose permissions `diff` changes and that may not send transactions in block `now`.
+std::vector<std::pair<Address, Code>> blocked_accounts(const state::StateDiff& diff, const Moment& now);
 
 // Returns whether the transaction would be exempt from fees if the right account sent it. Reads no state.
 bool is_governance_call(const GroupConfig& config, const Transaction& tx);

@@ -111,7 +111,7 @@ Result<void> export_from_tikv(const NodeConfig& config, const GroupFolder& group
   if (!error) fs::permissions(to / "data", fs::status(group.data_folder, error).permissions(), error);
   TRY(done(error, to / "data", "create"));
   const auto own = TRY(identity_of(group, group.genesis_file));
-  const StorePlace place{to / "data", own.genesis, own.key.public_key, {}, std::nullopt, config.history_blocks};
+  const StorePlace place{to / "data", own.genesis, own.key.public_key, {}, std::nullopt, config.history()};
   return with_ledger_copy(config, group, copy, [&](std::unique_ptr<kv::KvStore> store) -> Result<void> {
     TRY(import_ledger(place, *store->snapshot(), on_progress));
     return {};
@@ -138,7 +138,7 @@ Result<BackedUpGroup> back_up(const NodeConfig& config, const GroupFolder& group
     return fail(whole.error(), "backup failed: cannot verify the copy of {}: {}", group.data_folder,
                 whole.error().text);
   const auto own = TRY(identity_of(group, (to / "genesis").string()));
-  const auto ledger = TRY(open_ledger((to / "data").string(), own.genesis, config.history_blocks));
+  const auto ledger = TRY(open_ledger((to / "data").string(), own.genesis, config.history()));
   if (is_on_tikv) TRY(ledger::verify_ledger(*ledger->view(), on_progress));  // The cluster may have lost a region.
   BackedUpGroup out{group.id, ledger->view()->head().number, ledger->view()->head().header};
   facts += fmt::format("\n[{}]\nnode = {}\nblock_number = {}\nblock_hash = {}\n", group.id, to_hex(own.key.public_key),

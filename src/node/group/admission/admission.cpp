@@ -358,7 +358,7 @@ void Admission::check(std::span<Item> items, const ledger::LedgerView& view) con
     good.push_back(&item);
     transactions.push_back(item.body->get());
   }
-  auto summaries = summarize(transactions, view);
+  auto summaries = summarize(transactions, view, runtime_.wall_ms());
   for (std::size_t i = 0; i < good.size(); ++i) {
     if (summaries) good[i]->summary = std::move((*summaries)[i]);
     else good[i]->body = pass(summaries);

@@ -31,14 +31,15 @@ bool may_be_seat_claim(const GroupConfig& config, const Transaction& tx) {
 
 // Checks what execution checks before a transaction starts, apart from the nonce.
 Result<void> check_sender(const Transaction& tx, const state::Account& account, const ledger::LedgerView& view,
-                          TxSummary& summary) {
+                          TimeMs now_ms, TxSummary& summary) {
   const GroupConfig& config = view.config();
   summary.is_fee_exempt = may_be_seat_claim(config, tx);
   if (summary.is_fee_exempt) return {};
   if (precompiled::is_governance_call(config, tx))
     summary.is_fee_exempt = TRY(precompiled::is_fee_exempt(config, tx, view));
   if (account.is_restricted) {
-    summary.rejection = TRY(precompiled::sender_rejection(tx.sender, view.head().number + 1, view));
+    const precompiled::Moment next{view.head().number + 1, std::max(view.head().time_ms, now_ms) / 1000};
+    summary.rejection = TRY(precompiled::sender_rejection(tx.sender, next, view));
   }
   if (!summary.rejection && tx.kind == TransactionKind::native && gas_limit_of(config, tx) < intrinsic_gas(tx))
     summary.rejection = Code::intrinsic_gas_too_low;
@@ -56,7 +57,8 @@ std::uint64_t call_key_of(const Transaction& tx) {
   return (hash(tx.input) * 31 + (tx.to ? hash(*tx.to) : 0)) * 31 + hash(tx.value.to_be());
 }
 
-Result<TxSummary> summary_of(const Transaction& tx, const std::optional<Bytes>& row, const ledger::LedgerView& view) {
+Result<TxSummary> summary_of(const Transaction& tx, const std::optional<Bytes>& row, const ledger::LedgerView& view,
+                             TimeMs now_ms) {
   TxSummary summary;
   summary.hash = tx.identity;
   summary.sender = tx.sender;
@@ -81,7 +83,7 @@ Result<TxSummary> summary_of(const Transaction& tx, const std::optional<Bytes>& 
   summary.account_nonce = account.nonce;
   summary.balance = account.balance;
   summary.value = tx.value;
-  TRY(check_sender(tx, account, view, summary));
+  TRY(check_sender(tx, account, view, now_ms, summary));
   const auto contract = TRY(is_contract(account, view));
   summary.sender_is_contract = contract && !view.config().features.has(kAnySender);
   return summary;
@@ -89,7 +91,8 @@ Result<TxSummary> summary_of(const Transaction& tx, const std::optional<Bytes>& 
 
 }  // namespace
 
-Result<std::vector<TxSummary>> summarize(std::span<const Transaction* const> transactions, const ledger::LedgerView& view) {
+Result<std::vector<TxSummary>> summarize(std::span<const Transaction* const> transactions,
+                                         const ledger::LedgerView& view, TimeMs now_ms) {
   std::vector<Bytes> keys;
   keys.reserve(transactions.size());
   for (const Transaction* tx : transactions) keys.push_back(to_bytes(state::account_key(tx->sender)));
@@ -99,7 +102,7 @@ Result<std::vector<TxSummary>> summarize(std::span<const Transaction* const> tra
   summaries.reserve(transactions.size()), sought.reserve(transactions.size());
   for (std::size_t i = 0; i < transactions.size(); ++i) {
     const Transaction& tx = *transactions[i];
-    auto summary = TRY(summary_of(tx, accounts[i], view));
+    auto summary = TRY(summary_of(tx, accounts[i], view, now_ms));
     sought.push_back({tx.hash, tx.kind == TransactionKind::web3 && tx.nonce >= summary.account_nonce});
     summaries.push_back(std::move(summary));
   }

@@ -8,8 +8,9 @@
 
 namespace hanse::node {
 
-// One for each. Errors: io, corrupt (this node's disk, never a transaction's fault).
+// One for each. `now_ms` is the wall clock, by which a freeze ends on an idle chain.
+// Errors: io, corrupt (this node's disk, never a transaction's fault).
 Result<std::vector<TxSummary>> summarize(std::span<const Transaction* const> transactions,
-                                         const ledger::LedgerView& view);
+                                         const ledger::LedgerView& view, TimeMs now_ms);
 
 }  // namespace hanse::node

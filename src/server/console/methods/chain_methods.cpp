@@ -49,7 +49,7 @@ Json settings_json(const GroupConfig& config) {
   std::ranges::copy(flags_to_set(), std::back_inserter(keys));
   for (const char* key :
        {"feature_state_trie", "feature_privacy_contracts", "feature_execution_v2", "feature_messages_v2",
-        "feature_wasm", "feature_tx_identity_v2", "feature_confidential_payments"})
+        "feature_wasm", "feature_tx_identity_v2", "feature_confidential_payments", "feature_timed_governance"})
     keys.emplace_back(key);
   Json settings = Json::array();
   for (const std::string_view key : keys) {
