@@ -67,7 +67,7 @@ await accept('raft', { nodes: 3, consensus: 'raft' }, async chain => {
 
   loseDisks(chain, 0, 1);
   const refused = spawnSync(hanse, ['recover', 'chain', chain.dir], { encoding: 'utf8' });
-  assert(refused.status === 1 && refused.stderr.includes('--accept=data-loss'), `a majority of disks lost, and no warning: ${refused.stdout}${refused.stderr}`);
+  assert(refused.status === 1 && refused.stderr.includes('--accept data-loss'), `a majority of disks lost, and no warning: ${refused.stdout}${refused.stderr}`);
   chain.run('recover', 'chain', chain.dir, '--accept=data-loss');
   await allIsThere('two disks were lost');
   await transfersAt(0, () => kill(chain, 2));

@@ -92,9 +92,7 @@ interface ICommitteeManager {
     /// @param changes The proposal's changes.
     /// @param votingSeconds The voting period, from 1 second to 365 days.
     /// @return id The proposal's ID.
-    function createTimedProposal(ProposedChange[] calldata changes, uint256 votingSeconds)
-        external
-        returns (uint256 id);
+    function createTimedProposal(ProposedChange[] calldata changes, uint256 votingSeconds) external returns (uint256 id);
 
     /// @notice Requests new signers for the caller's governor.
     /// @param signers The accounts that sign for the governor.
