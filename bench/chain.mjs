@@ -34,12 +34,12 @@ function note(what, figures) {
 }
 
 // Measures a workload after one warm-up run. `compare` runs after each round.
-async function realistic(what, { nodes = 4, workload, count = txs, rate = 0 }, compare = () => {}) {
+async function realistic(what, { nodes = 4, workload, count = txs, rate = 0, args = [] }, compare = () => {}) {
   if (!isSelected(what)) return;
   await withSession({ nodes, senders: (rounds + 1) * count }, async session => {
-    await session.run(workload, count, rate);
+    await session.run(workload, count, rate, ...args);
     for (let round = 0; round < rounds; ++round) {
-      note(what, await session.run(workload, count, rate));
+      note(what, await session.run(workload, count, rate, ...args));
       compare();
     }
     Object.assign(results.get(what).at(-1), await session.finish());
@@ -82,6 +82,7 @@ await realistic('Hanse ×4, ERC-20', { workload: 'erc20' }, () => {
   signatures();
 });
 await realistic('Hanse ×4, transfers', { workload: 'transfer' });
+await realistic('Hanse ×4, ERC-20, 8 busy senders', { workload: 'erc20', args: ['--senders', 8] });
 await realistic('Hanse ×4, Zipf token', { workload: 'zipf' });
 await realistic('Hanse ×4, swaps', { workload: 'swap' });
 await realistic('Hanse ×4, 100 tx/s', { workload: 'transfer', count: 100 * seconds, rate: 100 }, () => cometbft('CometBFT ×4, 100 tx/s', 100, 1, 1));

@@ -14,8 +14,7 @@ const kPollMs = 10;
 
 // Waits until the processes stop writing and the threads whose names start with `prefix` are idle. Returns the bytes that
 // the processes have written since they started.
-export async function settle(pids, prefix = '') {
-  const written = () => total(pids, bytesWritten);
+export async function settle(pids, prefix = '', written = () => total(pids, bytesWritten)) {
   const used = () => total(pids.flatMap(pid => Object.entries(threadCpuUs(pid))), ([name, us]) => (name.startsWith(prefix) ? us : 0));
   await until('the nodes are idle', kTimeoutMs, async () => {
     const us = used();

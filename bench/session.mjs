@@ -17,9 +17,10 @@ export class Session {
   credentials = {}; // Environment variables for the generator.
   committed = 0;
 
-  // `preparer` is the binary that prepares the state. `cores` restricts the nodes to that many CPUs.
-  constructor({ program = hanse, preparer = program, nodes = 4, cores = 0, accounts = accountsOption }) {
-    Object.assign(this, { program, preparer, nodeCount: nodes, cores, accounts });
+  // `preparer` is the binary that prepares the state. `cores` restricts the nodes to that many CPUs, and `budgetMb` sets
+  // their memory budget.
+  constructor({ program = hanse, preparer = program, nodes = 4, cores = 0, accounts = accountsOption, budgetMb = 0 }) {
+    Object.assign(this, { program, preparer, nodeCount: nodes, cores, accounts, budgetMb });
   }
 
   get urls() { return this.nodes.urls; }
@@ -29,6 +30,7 @@ export class Session {
     const chain = this.chain = await Chain.make({ program: this.program, form: 'air' });
     this.nodes = new NodeProcesses(chain, this.nodeCount, this.cores);
     await restoreState(this, this.nodeCount);
+    for (let i = 0; i < this.nodeCount && this.budgetMb; ++i) chain.configure(i, 'limits', 'memory_budget_mb', this.budgetMb);
     await this.nodes.start();
     for (let i = 1; i < this.nodeCount; ++i) {
       await this.waitForVoters();
@@ -101,10 +103,10 @@ export class Session {
 
   // Sends `txs` transactions at `rate` tx/s, or at full speed. Returns the figures of this run. `serial` is the execution
   // thread's CPU time outside its parallel sections, or NaN if the node does not report it.
-  async run(workload, txs, rate = 0) {
+  async run(workload, txs, rate = 0, ...args) {
     const readSerialUs = () => this.metric(0, 'hanse_execution_serial_microseconds_total');
     const serialBefore = await readSerialUs();
-    const report = await this.send('--workload', workload, '--txs', txs, '--pids', this.nodes.pids.join(','), ...(rate ? ['--rate', rate] : ['--batch', batch]));
+    const report = await this.send('--workload', workload, '--txs', txs, '--pids', this.nodes.pids.join(','), ...(rate ? ['--rate', rate] : ['--batch', batch]), ...args);
     return {
       cpu: report.cpu_us_per_tx,
       rate: report.tps,

@@ -75,8 +75,9 @@ function notesOf(part) {
 
 // `parts` maps names to results.
 export function renderSustained(parts, configurations, release) {
-  const ratios = configurations.flatMap(configuration => [release, 'CometBFT'].map(other =>
+  const ratios = configurations.flatMap(configuration => [release, 'CometBFT', 'GoQuorum'].map(other =>
     [`${configuration}, this build ÷ ${other}`, parts[partName(configuration, 'this build')], parts[partName(configuration, other)]]))
+    .concat([['this build, beyond memory ÷ four nodes', ...['beyond memory', 'four nodes'].map(name => parts[partName(name, 'this build')])]])
     .filter(([, a, b]) => a && b);
   const runs = Object.entries(parts).filter(([, part]) => part.long.processes).map(([name, part]) => [name, part.long]);
   return [

@@ -5,18 +5,25 @@
 //   --sustained-txs 600000     the long run; --sustained-seconds S sets its duration instead
 //   --txs 20000                the warm-up and the short run
 //   --seconds 30               the run at half load
-//   --release 88210deb         or none
+//   --release 7fb3ef48         or none
+//   --quorum FILE              GoQuorum's geth, which then runs --quorum-txs 30000 transfers among 10,000 accounts
 // The parts are named "sustained, CONFIGURATION, BINARY". Each one is saved in build/bench/sustained.json when it ends.
 import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { hanse, now, option } from '../tests/e2e/harness/chain.mjs';
 import { kCometBftSkipped, measureCometBft } from './cometbft.mjs';
 import { bytesWritten, cpuUs, isSelected, outputDirectory, peakRssMiB, releasedProgram, threadCpuUs, total } from './figures.mjs';
-import { Session, batch, withSession } from './session.mjs';
+import { GoQuorumSession } from './goquorum.mjs';
+import { batch, withSession } from './session.mjs';
 import { DefaultSite, ProductionSite } from './site.mjs';
 import { partName, renderSustained } from './sustained-report.mjs';
 
-const kConfigurations = { 'four nodes': Session, 'default site': DefaultSite, 'production site': ProductionSite };
+const kConfigurations = {
+  'four nodes': {},
+  'beyond memory': { accounts: 10_000_000, budgetMb: 384 }, // The database is ten times the size of the budget.
+  'default site': { Kind: DefaultSite },
+  'production site': { Kind: ProductionSite },
+};
 // A timed run signs this many times the transactions that the short run's rate predicts.
 const kSigningMargin = 1.4;
 
@@ -64,7 +71,7 @@ function measureSustained(options, { shortTxs, longTxs, longSeconds = 0, halfLoa
 
 // Runs the selected parts, and prints their report. A part that fails does not stop the others.
 export async function runSustained() {
-  const release = option('release', '88210deb');
+  const release = option('release', '7fb3ef48');
   const sizes = {
     shortTxs: option('txs', 20_000), longTxs: option('sustained-txs', 600_000),
     longSeconds: option('sustained-seconds', 0), halfLoadSeconds: option('seconds', 30),
@@ -83,20 +90,30 @@ export async function runSustained() {
     if (long) save(partName('four nodes', 'CometBFT'), { long });
     else console.error(own ? kCometBftSkipped : 'CometBFT skipped: it runs for as long as this build, which has not run yet');
   }
+  async function runGoQuorum() {
+    const program = option('quorum', ''), txs = option('quorum-txs', 30_000), warmUpTxs = 3000;
+    if (!program) return console.error('GoQuorum skipped: requires --quorum FILE');
+    await withSession({ Kind: GoQuorumSession, program, accounts: 10_000, senders: warmUpTxs + txs }, async session => {
+      await measure(session, warmUpTxs);
+      save(partName('four nodes', 'GoQuorum'), { long: await measure(session, txs) });
+    });
+  }
 
-  for (const [configuration, Kind] of Object.entries(kConfigurations)) {
+  for (const [configuration, options] of Object.entries(kConfigurations)) {
     for (const binary of release === 'none' ? ['this build'] : [release, 'this build']) {
       if (!isSelected(partName(configuration, binary))) continue;
       const preparer = release === 'none' ? hanse : releasedProgram(release);
       try {
-        save(partName(configuration, binary), await measureSustained({ Kind, preparer, program: binary === release ? preparer : hanse }, sizes));
+        save(partName(configuration, binary), await measureSustained({ ...options, preparer, program: binary === release ? preparer : hanse }, sizes));
       } catch (error) {
         console.error(error);
         console.log(`FAILED: ${partName(configuration, binary)}\n`);
         process.exitCode = 1;
       }
     }
-    if (Kind === Session && isSelected(partName(configuration, 'CometBFT'))) runCometBft();
+    if (configuration !== 'four nodes') continue;
+    if (isSelected(partName(configuration, 'CometBFT'))) runCometBft();
+    if (isSelected(partName(configuration, 'GoQuorum'))) await runGoQuorum();
   }
   if (Object.keys(parts).length > 0) console.log(`${renderSustained(parts, Object.keys(kConfigurations), release)}\n`);
 }

@@ -20,6 +20,7 @@ function compileHeader() {
     language: 'Solidity',
     sources: Object.fromEntries(['BenchToken.sol', 'BenchPopulation.sol'].map(source)),
     settings: {
+      evmVersion: 'london', // GoQuorum runs the same benchmark, and lacks PUSH0.
       optimizer: { enabled: true, runs: 200 },
       metadata: { appendCBOR: false },
       outputSelection: { '*': { BenchPopulation: ['evm.bytecode.object'] } },

@@ -7,6 +7,7 @@
 #include "access/sdk/jsonrpc_text.hpp"
 #include "base/cores.hpp"
 #include "codec/json_writer.hpp"
+#include "protocol/transaction.hpp"
 
 namespace hanse::bench {
 
@@ -21,9 +22,22 @@ Result<U256> call_for_number(sdk::Web3Client& client, const Address& contract, B
   return abi::Reader(output).number();
 }
 
+Bytes sign_legacy(const sdk::Account& from, const sdk::Web3Order& order) {
+  Transaction tx;
+  tx.kind = TransactionKind::web3;
+  tx.chain_id = order.chain_id;
+  tx.nonce = order.nonce;
+  tx.to = order.to;
+  tx.value = order.value;
+  tx.input = order.input;
+  tx.gas_limit = order.gas_limit;
+  tx.gas_price = order.fee;
+  return sign_web3_transaction(from.key, tx);
+}
+
 Result<sdk::Web3Receipt> send_and_wait(sdk::Web3Client& client, const sdk::Account& from, const sdk::Web3Order& order,
                                        std::uint32_t timeout_ms) {
-  const auto hash = TRY(client.send_raw(sdk::sign_web3(from, order)));
+  const auto hash = TRY(client.send_raw(sign_legacy(from, order)));
   auto receipt = client.wait_receipt(hash, timeout_ms);
   if (receipt && !receipt->succeeded)
     return fail(Code::execution_failed, "a setup transaction failed: {}", receipt->json);

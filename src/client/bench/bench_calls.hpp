@@ -20,6 +20,9 @@ Bytes contract_call(std::string_view signature, std::initializer_list<abi::Value
 // Calls a view function and returns the first word of its output.
 Result<U256> call_for_number(sdk::Web3Client& client, const Address& contract, Bytes input);
 
+// Signs an EIP-155 transaction, which nodes without EIP-1559 accept too.
+Bytes sign_legacy(const sdk::Account& from, const sdk::Web3Order& order);
+
 // Errors: execution_failed if the transaction was committed but failed, and those of the client.
 Result<sdk::Web3Receipt> send_and_wait(sdk::Web3Client& client, const sdk::Account& from, const sdk::Web3Order& order,
                                        std::uint32_t timeout_ms = kDecidedWithinMs);

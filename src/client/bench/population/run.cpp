@@ -45,7 +45,7 @@ std::vector<SignedTransaction> sign_schedule(const Schedule& schedule) {
     order.nonce = i / schedule.sender_count;  // A node would reject a sender that signed before this run.
     sdk::Account sender;                      // Signing needs only the secret.
     sender.key.secret = derive_sender_secret(schedule.token, schedule.first_sender + i % schedule.sender_count);
-    const Bytes bytes = sdk::sign_web3(sender, order);
+    const Bytes bytes = sign_legacy(sender, order);
     transactions[i] = {std::string(as_text(bytes)), sdk::web3_transaction_hash(bytes)};
   });
   return transactions;
