@@ -39,6 +39,8 @@ TEST_F(Soundness, MixedTokensAreADoubtUnlessTheRulesChooseThem) {
   EXPECT_FALSE(to_text(summary).contains("No differences"));
   EXPECT_EQ(run(csv, fmt::format("[chain.only]\ntoken_address={},{}", first, second)), "matched 2:2");
   EXPECT_TRUE(summary.is_clean());
+  EXPECT_EQ(run("Ref,Amount\nA,1\n", "[chain.only]\ntoken_address=" + first), "matched 1:1, excluded 0:1");
+  EXPECT_EQ(summary.total()[kChain].sum.to_text(), "1") << "the other token has another unit";
 }
 
 TEST_F(Soundness, AReversalIsNotASecondDebit) {

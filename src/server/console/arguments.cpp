@@ -7,6 +7,7 @@
 #include <ranges>
 
 #include "base/config_file.hpp"
+#include "base/hex.hpp"
 #include "base/lower_case.hpp"
 #include "base/percent_coding.hpp"
 #include "base/split.hpp"
@@ -127,7 +128,9 @@ Json Arguments::summary(std::span<const Field> fields) const {
     const std::string whole = value.is_string() ? text(field.name) : json_text(value);
     if (field.name == "values" && whole.contains("\"password\"")) continue;      // A task's misplaced password.
     const bool is_shown = whole.size() <= kNameSizeMax && std::ranges::count(kPrivateUploads, field.name) == 0;
-    summary[field.name] = is_shown ? value : Json("sha256:" + to_hex(sha256(as_bytes(whole))));
+    // An upload's digest is that of the file, so that an auditor can compare the two.
+    const Bytes content = field.kind == Kind::data ? from_hex(whole).value_or(Bytes()) : to_bytes(whole);
+    summary[field.name] = is_shown ? value : Json("sha256:" + to_hex(sha256(content)));
   }
   return summary;
 }

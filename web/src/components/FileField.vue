@@ -14,14 +14,22 @@ const props = defineProps<{
 }>();
 const action = useAction();
 
-async function read(event: Event): Promise<void> {
+let reading: Promise<void> = Promise.resolve();
+
+// A busy action ignores further runs, so choices wait their turn, and the last one wins.
+function read(event: Event): void {
   const input = event.target as HTMLInputElement,
     files = [...(input.files ?? [])],
     [file] = files;
-  if (file && props.openAll) await action.run(async () => props.openAll?.(files));
-  else if (file)
-    await action.run(async () => (props.open ? props.open(file) : props.take?.(await readText(file), file.name)));
   input.value = '';
+  if (!file) return;
+  const open = async (): Promise<unknown> =>
+    props.openAll
+      ? props.openAll(files)
+      : props.open
+        ? props.open(file)
+        : props.take?.(await readText(file), file.name);
+  reading = reading.then(() => action.run(open));
 }
 </script>
 

@@ -35,7 +35,7 @@ const chosen = shallowRef<File[]>(),
 const options = reactive({ encoding: '', separator: '', sheet: '', header_row: '' });
 const automatic = (): string => t('Automatic', '自动');
 
-const open = (given: File[]): Promise<void> =>
+const load = (given: File[]): Promise<void> =>
   action.run(async () => {
     chosen.value = given;
     upload.value = undefined;
@@ -45,6 +45,8 @@ const open = (given: File[]): Promise<void> =>
     const preview = props.hasPreview ? await call<Preview>('reconcile-preview', { name, file, ...options }) : undefined;
     upload.value = { files, rules, preview };
   });
+let loading: Promise<void> = Promise.resolve();
+const open = (given: File[]): Promise<void> => (loading = loading.then(() => load(given)));
 watch(
   () => props.hasPreview,
   () => chosen.value && open(chosen.value),

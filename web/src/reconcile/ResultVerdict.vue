@@ -9,7 +9,8 @@ import type { Reconciliation } from './types';
 
 const props = defineProps<{ result: Reconciliation }>();
 const summary = computed(() => props.result.summary);
-const isDoubt = (note: string): boolean => note.startsWith('In doubt');
+const qualifies = (note: string): boolean =>
+  note.startsWith('In doubt') || note.startsWith('The rules have no [amount]');
 const tone = computed(() => {
   if (summary.value.differences !== 0 || summary.value.doubts !== 0) return 'error';
   return props.result.is_currency_checked ? 'good' : 'warning';
@@ -24,7 +25,7 @@ const tone = computed(() => {
         {{ t('Differences:', '差异数：') }} {{ count(summary.differences) }}
       </strong>
     </p>
-    <p v-for="note in summary.notes.filter(isDoubt)" :key="note" lang="en">{{ visible(note) }}</p>
+    <p v-for="note in summary.notes.filter(qualifies)" :key="note" lang="en">{{ visible(note) }}</p>
     <p v-if="!result.is_currency_checked">
       {{
         t(
@@ -42,7 +43,7 @@ const tone = computed(() => {
       }}
     </p>
   </div>
-  <p v-for="note in summary.notes.filter(one => !isDoubt(one))" :key="note" class="note" lang="en">
+  <p v-for="note in summary.notes.filter(one => !qualifies(one))" :key="note" class="note" lang="en">
     {{ visible(note) }}
   </p>
 </template>

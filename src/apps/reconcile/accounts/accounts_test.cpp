@@ -222,6 +222,9 @@ TEST_F(Accounts, MustHaveTheBalanceOfTheChain) {
   EXPECT_FALSE(is_clean(text, credits + balance));
   EXPECT_TRUE(has_note("set [balance] offset = -1."));
   EXPECT_TRUE(is_clean(text, credits + balance + "offset=-1"));
+  EXPECT_FALSE(is_clean(mt940(1, 5, 7, 107, {"C100,NTRFB"}), balance));
+  EXPECT_FALSE(has_note("offset ="));
+  EXPECT_EQ(describe_outcome(summary), "2 differences. The result is also in doubt; see the notes.");
   EXPECT_FALSE(is_clean(mt940(1, 5, 0, 99, {"C99,NTRFA"}), "amount_tolerance=1\n" + balance));
   EXPECT_FALSE(is_clean("Reference,Amount\nA,100\n", balance));
 }

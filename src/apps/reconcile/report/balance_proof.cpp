@@ -102,14 +102,18 @@ void BalanceProof::compare_balances(const Period& period, const Amount& accepted
   if (balance.unexplained() != Amount() && accepted_earlier != Amount())
     summary.notes.push_back(fmt::format("The open rows include {} that earlier runs accepted.",
                                         oriented(rules, accepted_earlier).to_text()));
-  if (balance.unexplained() != Amount())
-    summary.add(
-        {.doubts = {fmt::format(
-             "the file closes with {} and the chain with {}, and the open rows leave {} of the difference "
-             "unexplained. Look at what the bridge excludes or tolerates. If the chain need not back that amount, "
-             "set [balance] offset = {}.",
-             balance.file.to_text(), balance.chain.to_text(), balance.unexplained().to_text(),
-             (balance.unexplained() += rule.offset).to_text())}});
+  if (balance.unexplained() == Amount()) return;
+  // With differences, the likely cause is a wrong period or account, which an offset would hide.
+  const std::string advice =
+      summary.difference_count() > 0
+          ? "Resolve the differences first."
+          : fmt::format("Only if the chain need not back that amount, set [balance] offset = {}.",
+                        (balance.unexplained() += rule.offset).to_text());
+  summary.add({.doubts = {fmt::format(
+                   "the file closes with {} and the chain with {}, and the open rows leave {} of the difference "
+                   "unexplained. Check that the period is the statement's, the account in [balance], and what the "
+                   "bridge excludes or tolerates. {}",
+                   balance.file.to_text(), balance.chain.to_text(), balance.unexplained().to_text(), advice)}});
 }
 
 }  // namespace hanse::reconcile

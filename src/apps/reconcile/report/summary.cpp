@@ -125,7 +125,9 @@ void Summary::add(const Caveats& caveats) {
 std::string describe_outcome(const Summary& summary) {
   const std::uint64_t count = summary.difference_count();
   if (count == 0 && !summary.is_clean()) return "The compared rows agree, but the result is in doubt; see the notes.";
-  return count == 0 ? "No differences." : fmt::format("{} difference{}.", count, count == 1 ? "" : "s");
+  if (count == 0) return "No differences.";
+  return fmt::format("{} difference{}.{}", count, count == 1 ? "" : "s",
+                     summary.doubt_count > 0 ? " The result is also in doubt; see the notes." : "");
 }
 
 std::vector<TextRow> fact_rows(const Summary& summary) {
@@ -138,8 +140,8 @@ std::vector<TextRow> fact_rows(const Summary& summary) {
       {"Genesis", summary.ledger.genesis},
       {"Table", summary.table},
       {"Blocks", first > last ? "none" : fmt::format("{} to {}", first, last)},
-      {"Period", fmt::format("{} to {} ({})", summary.from.empty() ? "the start" : summary.from,
-                             summary.to.empty() ? "the latest block" : summary.to, summary.time_zone)}};
+      {"Period", fmt::format("{} to {} ({})", summary.from.empty() ? "the first of these blocks" : summary.from,
+                             summary.to.empty() ? "the last of these blocks" : summary.to, summary.time_zone)}};
   for (const Account& account :
        std::span(summary.accounts).first(std::min(summary.accounts.size(), kListedAccountCountMax)))
     if (!account.latest.account.empty()) rows.push_back({"Statements", describe_account(account)});

@@ -212,7 +212,10 @@ struct ChainRecordReader::Impl {
     if (filter.exclusion.empty() && !own_accounts.empty() && has_both_directions &&
         std::ranges::all_of(parties, is_own))
       filter.exclusion = "as a payment to oneself";  // They change no balance, but would count as going one way.
-    read_amount(filter);
+    // Another token has its own unit, so its rows are counted, but not summed.
+    const FilterResult of_token = apply_filters(token_conditions, rules, [&](std::size_t) { return cell_of(token); });
+    if (of_token.exclusion.empty()) read_amount(filter);
+    else filter.exclusion = of_token.exclusion;
     if (filter.exclusion.empty()) {
       if (has_value(index)) draft.index = static_cast<std::uint32_t>(rows->integer(row, *index.index));
       draft.origin = text_of(transaction);
@@ -247,6 +250,7 @@ struct ChainRecordReader::Impl {
   std::string table_name;
   ChainColumn amount, time, transaction, index, success, token;
   std::vector<Condition> address_conditions;  // those on the column _address alone
+  std::vector<Condition> token_conditions;    // Those on the column `token` alone.
   std::uint64_t failed_count = 0, third_party_count = 0;
   std::set<std::string> own_accounts;  // Set if chain_negative_if takes the sign from one of the `parties`.
   std::array<ChainColumn, 2> parties;
@@ -294,6 +298,10 @@ Result<ChainRecordReader> ChainRecordReader::create(const exporter::Table& table
   const bool is_payment_table = table.name.ends_with("_payments") && !find_any_column(table, {"_address"}).index;
   if (table.name == "token_transfers" || is_payment_table) impl->token = find_any_column(table, {"token_address"});
   if (table.name.ends_with("_evt_transfer")) impl->token = find_any_column(table, {"_address"});
+  for (const Condition& condition : rules.chain_conditions)
+    if (impl->token.index && condition.columns.size() == 1 &&
+        in_lower_case(condition.columns[0]) == table.columns[*impl->token.index].name)
+      impl->token_conditions.push_back(condition);
   return ChainRecordReader(std::move(impl));
 }
 
