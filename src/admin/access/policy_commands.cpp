@@ -55,19 +55,33 @@ Result<std::string> edit_damaged_policy(const PolicyHolder& holder, const Error&
   return summary;
 }
 
+// Changes only the record. An edit could make the file valid, and so put all its other old rules into force.
+Result<void> revoke_beside_old_copy(const PolicyHolder& holder, const LoadedPolicy& old_copy,
+                                    const std::vector<node::ConfigEdit>& edits, const Error& reason, PolicyPlan& plan) {
+  const std::string& path = holder.rpc.access_policy_file;
+  const auto edited = TRY(load_policy(path, TRY(node::edit_config(old_copy.saved, path, edits))));
+  const std::size_t warning_count = plan.warnings.size();
+  TRY(plan.record(holder, old_copy.policy, edited.policy));
+  plan.warnings.resize(warning_count);
+  plan.warnings.push_back(reason.text + ". Until then, a running node applies only revocations, and cannot restart");
+  return {};
+}
+
 // Returns the editor's summary, and adds the holder's unedited policy to `results`.
 Result<std::string> edit_policy(const PolicyHolder& holder, const HolderEditor& editor, bool is_revocation,
                                 PolicyPlan& plan, std::vector<SharedPolicy>& results) {
   auto current = load_policy(holder.rpc.access_policy_file);
   if (!current && is_revocation) return edit_damaged_policy(holder, current.error(), editor, plan);
   if (!current) return pass(current);
-  if (!is_revocation) TRY(node::check_policy_keeps_revocations(current->files.path, holder.process.folder));
+  const auto is_current = node::check_policy_keeps_revocations(current->files.path, holder.process.folder);
+  if (!is_current && !is_revocation) return pass(is_current);
   std::vector<node::ConfigEdit> edits;
   auto summary = editor(current->policy, edits);
   if (!summary && summary.error().code == Code::not_found)
     return fail(summary.error(), "{}: {}", label_of(holder.process), summary.error().text);
   if (!summary) return summary;
-  if (!edits.empty()) TRY(plan.edit(holder, *current, edits, *summary));
+  if (!is_current && !edits.empty()) TRY(revoke_beside_old_copy(holder, *current, edits, is_current.error(), plan));
+  if (is_current && !edits.empty()) TRY(plan.edit(holder, *current, edits, *summary));
   else if (!summary->empty()) plan.summaries[holder.process.folder] = *summary;
   for (std::string& warning : find_ungrouped_contracts(current->policy, holder.groups))
     if (std::ranges::count(plan.warnings, warning) == 0) plan.warnings.push_back(std::move(warning));

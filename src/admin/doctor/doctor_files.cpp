@@ -75,9 +75,11 @@ void look_at_group_key(const node::GroupFolder& group, const Result<Genesis>& ge
                    fmt::format("{} uses a different crypto suite from {}", group.key_file, group.genesis_file),
                    "restore the correct node.key"});
   else if (!has_run && !is_member(genesis->config, key->public_key))
-    out.push_back({false, "key",
-                   fmt::format("{} ({:.16}…) is not listed as a member in {}", group.key_file, id, group.genesis_file),
-                   "restore the correct node.key, unless the node is waiting to be added to the group"});
+    out.push_back(
+        {false, "key",
+         fmt::format("{} ({:.16}…) is not listed as a member in {}", group.key_file, id, group.genesis_file),
+         "this is expected if the node joined later, has replaced its keys or is waiting to be added; otherwise "
+         "restore the correct node.key"});
 }
 
 void look_at_device(const std::string& key_file, Findings& out) {

@@ -72,7 +72,7 @@ TEST(OldCopyOfConf, DoesNotUndoTheRevocationOfAKey) {
   chain.write("node0/conf/access.ini", earlier);
   EXPECT_PRED_FORMAT2(IsSubstring, "admits the revoked client:billing", check());
   revoke_policy_client(chain.request("billing"), kTestNowMs).value();
-  EXPECT_EQ(check(), "");
+  EXPECT_EQ(chain.read("node0/conf/access.ini"), earlier) << "the edit would put the copy's other rules into force";
 }
 
 TEST(OldCopyOfACa, DoesNotCertifyARevokedKeyAgain) {

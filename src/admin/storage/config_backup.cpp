@@ -96,9 +96,15 @@ struct ConfigurationFiles {
       add_named(ca);
       if (!ca.empty()) add_named(net::revocation_file(ca));
     }
-    for (const node::GroupFolder& group : config.groups)
-      for (const char* file : {"genesis", "node.key", "governor.pem", "status"})
-        add(fs::path(node::folder_of(group)) / file, name / "groups" / group.id / file);
+    for (const node::GroupFolder& group : config.groups) {
+      const fs::path from = node::folder_of(group), to = name / "groups" / group.id;
+      for (const char* file : {"genesis", "node.key", "status"}) add(from / file, to / file);
+      // A link leads to the organisation's voting key, which must not spread with the node's backups.
+      std::error_code ignored;
+      const fs::path governor = from / "governor.pem", target = fs::weakly_canonical(governor, ignored);
+      if (!fs::is_symlink(governor, ignored)) add(governor, to / governor.filename());
+      else if (node::path_exists(target)) outside.insert(target);
+    }
     for (const char* role : {"peer", "orderer"})
       add_settings(node::ChannelFiles{config.folder}.settings_file(), role,
                    {"msp", "tls_cert", "tls_key", "client_ca", "admin_ca"});

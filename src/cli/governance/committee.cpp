@@ -9,6 +9,7 @@
 #include "admin/governance/sealer_acts.hpp"
 #include "admin/process/quorum_check.hpp"
 #include "base/hex.hpp"
+#include "base/utc_time.hpp"
 #include "cli/command.hpp"
 #include "cli/governance/period_options.hpp"
 #include "cli/parser/risks.hpp"
@@ -47,7 +48,9 @@ Answer render_committee(const CommitteeState& state) {
     json.begin_object().key("address").hex(one.account).key("weight").number(std::uint64_t{one.weight}).end_object();
   json.end_array().key("suspended").begin_array();
   for (const auto& [node, end] : state.suspended_until) {
-    text += fmt::format("node {:.16}… is suspended until {}\n", to_hex(node), end.text());
+    const bool is_over = end.has_passed({.time_s = wall_clock_ms() / 1000});
+    text += fmt::format("node {:.16}… is suspended until {}{}\n", to_hex(node), end.text(),
+                        is_over ? "; send any transaction to end the suspension" : "");
     json.begin_object().key("node_id").text(to_hex(node)).key("last_block").number(end.last_block);
     if (end.is_timed()) json.key("until").text(end.text());
     json.end_object();

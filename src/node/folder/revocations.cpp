@@ -213,7 +213,8 @@ Result<void> check_keeps_revocations(const auth::Policy& policy, const std::stri
   const RevocationNames undone = undone_revocations(policy, record);
   if (undone.empty()) return {};
   return fail(Code::bad_config,
-              "{} admits the revoked {}, so it may be an old copy; put the current file back, revoke it again, or run: "
+              "{} admits the revoked {}, so it may be an old copy. Put the current file back, for example from the "
+              "standby, or check all its rules and remove that credential by hand. To admit it again, run: "
               "hanse revocation lift DIR '{}'",
               path, some_of(std::vector(undone.begin(), undone.end())), *undone.begin());
 }

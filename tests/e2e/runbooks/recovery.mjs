@@ -2,7 +2,7 @@
 // Copyright the Hanse authors
 // Executes the runbooks for lost and damaged data, and the procedures for backups and restores.
 import assert from 'node:assert/strict';
-import { readdirSync, writeFileSync } from 'node:fs';
+import { lstatSync, readdirSync, readlinkSync, symlinkSync, writeFileSync } from 'node:fs';
 import { until } from '../harness/chain.mjs';
 
 async function backUp(net, node, options = '') {
@@ -36,6 +36,7 @@ export const runADrill = {
 
 export const restoreANode = {
   section: 'backup-and-archive.md#restore-a-node',
+  skipped: { 'hanse group remove': 'the backup has every group' },
   async run(book, net) {
     const { names, dir } = net.victim;
     await backUp(net, net.victim);
@@ -49,7 +50,7 @@ export const restoreANode = {
 
 export const restoreAWholeNode = {
   section: 'backup-and-archive.md#restore-a-whole-node',
-  skipped: { 'hanse console': 'the node has no console users' },
+  skipped: { 'hanse console': 'the node has no console users', 'hanse group join': 'the backup has every group' },
   async run(book, net) {
     const node = net.victim;
     const names = { ...node.names, SAFE: 'safe' };
@@ -57,8 +58,12 @@ export const restoreAWholeNode = {
     await net.run(`rm -rf safe; mv ${node.backup} safe`);
     await backUp(net, node);
     await loseDatabases(net, [node]);
+    const links = net.groups.map(group => net.path(node.dir, 'groups', group, 'governor.pem'))
+      .filter(path => lstatSync(path, { throwIfNoEntry: false })?.isSymbolicLink()).map(path => [readlinkSync(path), path]);
+    assert(links.length > 0, 'the node has no link to its organisation\'s key');
     net.delete(node.dir);
     for (const step of [1, 2, 4]) await book.step(step, names);
+    for (const [target, path] of links) symlinkSync(target, path); // This fails if the backup had the voting key.
   },
 };
 
