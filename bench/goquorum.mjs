@@ -24,7 +24,7 @@ function genesisFor(validators) {
   const qbft = { epochLength: 30_000, blockPeriodSeconds: blockSeconds, requestTimeoutSeconds: 60, policy: 0, ceil2Nby3Block: 0 };
   return {
     config: { chainId: kChainId, ...Object.fromEntries(kForks.map(fork => [`${fork}Block`, 0])), isQuorum: true, txnSizeLimit: 128, qbft },
-    extraData: ethers.encodeRlp([ethers.ZeroHash, validators.toSorted(), [], '0x', []]),
+    extraData: ethers.encodeRlp([ethers.ZeroHash, [...validators].sort(), [], '0x', []]),
     mixHash: ethers.hexlify(ethers.toUtf8Bytes('ctical byzantine fault tolerance')), // QBFT requires this value.
     difficulty: '0x1',
     gasLimit: ethers.toQuantity(gasLimit),

@@ -14,7 +14,7 @@ namespace {
 
 TEST(EphemeralPorts, LeaveOutLowReservedAndListeningPorts) {
   const TemporaryFolder directory("proc");
-  const std::filesystem::path proc = directory.path();
+  const std::filesystem::path& proc = directory.path();
   const auto write = [&](const char* name, const char* text) {
     std::filesystem::create_directories((proc / name).parent_path());
     std::ofstream(proc / name) << text;

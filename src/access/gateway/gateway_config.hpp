@@ -19,8 +19,8 @@ struct GatewayConfig {
   std::string chain_id;
   std::vector<std::string> allow, deny;  // node ids (hex); an empty allow list admits every id that the CA admits
   std::size_t frame_bytes_max = 32u << 20;
-  std::size_t queue_bytes_max = 64u << 20;      // per session, outgoing; a message beyond it is dropped and counted
-  std::uint64_t peer_bytes_per_second_max = 0;  // incoming, per session; 0: unlimited
+  std::size_t queue_bytes_max = 64u << 20;       // per session, outgoing; a message beyond it is dropped and counted
+  std::uint64_t peer_bytes_per_second_max = 0;   // incoming, per session; 0: unlimited
   std::vector<std::string> distrusted_cas = {};  // As in net::TlsFiles.
 };
 

@@ -7,6 +7,7 @@
 #include <nlohmann/json.hpp>
 
 #include "admin/governance/sync_status.hpp"
+#include "admin/process/quorum_check.hpp"
 #include "base/hex.hpp"
 
 namespace hanse::admin {

@@ -12,7 +12,7 @@
 namespace hanse::admin {
 
 struct GroupStorage {
-  std::string group, directory;             // The directory has the ledger, or its journal.
+  std::string group, directory;  // The directory has the ledger, or its journal.
   node::StoreState state = node::StoreState::unused;
   std::vector<kv::TikvDatabase> databases = {};  // Empty on RocksDB.
 };

@@ -54,7 +54,7 @@ struct History {
   int changed_run = INT_MAX;  // the first run whose files are not the truth
 
   int draw(int low, int high) {
-    return low + static_cast<int>(random.below(static_cast<std::uint64_t>(high - low + 1)));
+    return low + static_cast<int>(random.below(static_cast<std::uint64_t>(high - low) + 1));
   }
   auto pick(auto& list) { return list.begin() + draw(0, static_cast<int>(list.size()) - 1); }
   void shuffle(auto& list) {
@@ -64,7 +64,7 @@ struct History {
 
   // Few amounts and references, so that payments, totals and balances repeat.
   Entry draw_entry(int day, std::int64_t balance, std::vector<Entry>& undoable) {
-    Entry entry{fmt::format("R{}", draw(1, 4)), 5000 * draw(1, 2) * (random.chance(1, 3) ? -1 : 1)};
+    Entry entry{fmt::format("R{}", draw(1, 4)), 5000L * draw(1, 2) * (random.chance(1, 3) ? -1 : 1)};
     const int kind = draw(0, 7);
     if (kind == 0) entry = {"CHARGES", -150, true};
     if (kind == 1 && balance != 0) entry.cents = -balance;
@@ -86,7 +86,7 @@ struct History {
 
   void generate() {
     std::vector<Entry> undoable;
-    std::int64_t balance = 5000 * draw(-1, 2);
+    std::int64_t balance = 5000L * draw(-1, 2);
     const int day_count = draw(1, 7), opening_lag = draw(0, 1);
     for (int day = 0, number = 7, id = 0; day < day_count; ++day) {
       const int run = static_cast<int>(last_days.size());
@@ -322,8 +322,7 @@ class Histories : public testing::Test {
     transcript_ = fmt::format("seed {}; the chain opens with {} cents\n", seed, ledger.opening);
     std::ranges::stable_sort(history.chain, {}, &Entry::day);
     for (const Entry& entry : history.chain) {
-      ledger.payments.push_back(
-          {entry.reference, std::to_string(entry.cents), iso_date(entry.day) + "T12:00:00Z"});
+      ledger.payments.push_back({entry.reference, std::to_string(entry.cents), iso_date(entry.day) + "T12:00:00Z"});
       transcript_ += fmt::format("chain: {} {} {}\n", iso_date(entry.day), entry.reference, decimal(entry.cents));
     }
     std::filesystem::remove(directory_ / "state");

@@ -23,7 +23,7 @@ Result<std::span<const XmlTag>> XmlInput::read_tags() {
     tables_tags found{};
     if (tables_xml_scan(scanner_.get(), to_bridge(input_.window()), &found) != TABLES_OK) {
       return fail(Code::bad_encoding, "{}, line {}: {}", input_.name(),
-                  line_at(input_.window().data() + found.error_offset), from_bridge(tables_error()));
+                  line_at(static_cast<std::ptrdiff_t>(found.error_offset)), from_bridge(tables_error()));
     }
     for (const tables_tag& tag : std::span(found.tags, found.count)) {
       tags_.push_back({from_bridge(tag.name), from_bridge(tag.attributes),
@@ -43,8 +43,9 @@ Result<std::span<const XmlTag>> XmlInput::read_tags() {
   return tags_;
 }
 
-std::uint64_t XmlInput::line_at(const char* position) const {
-  return input_.line() + static_cast<std::uint64_t>(std::count(input_.window().data(), position, '\n'));
+std::uint64_t XmlInput::line_at(std::ptrdiff_t offset) const {
+  const auto first = input_.window().begin();
+  return input_.line() + static_cast<std::uint64_t>(std::count(first, first + offset, '\n'));
 }
 
 }  // namespace hanse::tabular

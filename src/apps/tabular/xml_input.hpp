@@ -26,10 +26,10 @@ class XmlInput {
   // Errors: io, too_large, and bad_encoding, also if anything except comments follows the last tag.
   Result<std::span<const XmlTag>> read_tags();
   // Returns the line of one of the latest tags.
-  std::uint64_t line_of(const XmlTag& tag) const { return line_at(tag.name.data()); }
+  std::uint64_t line_of(const XmlTag& tag) const { return line_at(tag.name.data() - input_.window().data()); }
 
  private:
-  std::uint64_t line_at(const char* position) const;
+  std::uint64_t line_at(std::ptrdiff_t offset) const;  // The offset is in the window.
 
   TextInput& input_;
   std::unique_ptr<HanseXml, void (*)(HanseXml*)> scanner_;

@@ -18,7 +18,6 @@
 namespace hanse::cli {
 namespace {
 
-
 struct ChangeOptions : deploy::ApplyOptions {
   std::string path, release;
 };

@@ -64,11 +64,12 @@ void add_risks(Command& command, std::vector<Risk> risks) {
       if (Words* list = list_of(risk)) list->push_back(value.substr(risk.name.size() + 1));
       else std::get<0>(risk.accepted).get() = true;
     }
+    return true;
   };
   CLI::App& app = command.parser();
-  CLI::Option* option = app.add_option_function<Words>(
-      "--accept", accept, fmt::format("proceed despite a risk: {}", fmt::join(descriptions, "; ")));
-  option->allow_extra_args(false)->type_name("RISK");
+  CLI::Option* option = app.add_option("--accept", CLI::callback_t(accept),
+                                       fmt::format("proceed despite a risk: {}", fmt::join(descriptions, "; ")));
+  option->expected(1, -1)->allow_extra_args(false)->type_name("RISK");
   if (std::ranges::none_of(risks, list_of)) {
     option->delimiter(',')->check(CLI::IsMember(names));
   } else {

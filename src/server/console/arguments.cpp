@@ -126,7 +126,7 @@ Json Arguments::summary(std::span<const Field> fields) const {
     if (!has(field.name) || field.kind == Kind::secret) continue;
     const Json& value = (*this)[field.name];
     const std::string whole = value.is_string() ? text(field.name) : json_text(value);
-    if (field.name == "values" && whole.contains("\"password\"")) continue;      // A task's misplaced password.
+    if (field.name == "values" && whole.contains("\"password\"")) continue;  // A task's misplaced password.
     const bool is_shown = whole.size() <= kNameSizeMax && std::ranges::count(kPrivateUploads, field.name) == 0;
     // An upload's digest is that of the file, so that an auditor can compare the two.
     const Bytes content = field.kind == Kind::data ? from_hex(whole).value_or(Bytes()) : to_bytes(whole);

@@ -4,6 +4,7 @@
 
 #include "apps/export/mapping/group_mapper.hpp"
 #include "apps/export/service/cursor.hpp"
+#include "base/check.hpp"
 #include "base/hex.hpp"
 #include "client/requests/built_in_calls.hpp"
 #include "codec/json_writer.hpp"

@@ -38,7 +38,7 @@ struct Statement {
   std::int64_t page = 0;
   // A page that announces page N adds N, and that page subtracts N. A run's sum is zero if no page is missing.
   std::int64_t open_pages = 0;
-  DaySpan days;  // Those of the entries, unless the statement states its own.
+  DaySpan days;                               // Those of the entries, unless the statement states its own.
   DaySpan booking_days;                       // of the entries that have one
   int earliest_place = 1, latest_place = -1;  // of the entries' dates: before (-1), in (0) or after (1) the period
   bool has_stated_days = false;
@@ -47,7 +47,7 @@ struct Statement {
   bool is_opening_stated = false;  // False if the balance is absent, or computed from the other one and the entries.
   bool is_closing_stated = false;
   bool is_interim = false;  // True for a report during the day, which the day's statement repeats.
-  Amount movement;  // the sum of the booked entries
+  Amount movement;          // the sum of the booked entries
   std::uint64_t entry_count = 0;
   std::uint64_t digest = 0;    // of the entries
   std::uint32_t source = 0;    // the position of its file in the run

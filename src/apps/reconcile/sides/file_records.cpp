@@ -435,9 +435,9 @@ class FileRecordReader {
   bool has_section_ended_ = false;
   bool has_foreign_row_ = false;
   std::optional<Amount> total_balance_;  // in a total row below the entries
-  Amount debit_;  // of the row that read_amount() read last; positive unless it is a reversal
-  TimeSpan booked_;                 // when the current row can have been booked
-  std::uint64_t unplaced_row_ = 0;  // a row that may belong to the balance at the end of the period, or not
+  Amount debit_;                         // of the row that read_amount() read last; positive unless it is a reversal
+  TimeSpan booked_;                      // when the current row can have been booked
+  std::uint64_t unplaced_row_ = 0;       // a row that may belong to the balance at the end of the period, or not
   std::uint64_t data_rows_ = 0;
   int fraction_digits_ = 0;
 };

@@ -123,8 +123,8 @@ class OfxParser final : public StatementParser {
   tabular::XmlInput xml_;
   StatementRows& rows_;
   int depth_ = 0;
-  std::string open_tag_;  // the latest tag, if it is a start tag
-  std::string text_;      // that follows open_tag_
+  std::string open_tag_;                    // the latest tag, if it is a start tag
+  std::string text_;                        // that follows open_tag_
   std::string balance_time_, latest_time_;  // of LEDGERBAL, and of the entries that state a time of day
   bool is_original_currency_ = false, is_ledger_balance_ = false;
   std::map<std::string_view, std::string> values_;  // of the open transaction

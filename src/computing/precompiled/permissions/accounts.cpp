@@ -125,6 +125,7 @@ Result<void> set_status(Call& call) {
   const auto number =
       status->fits_u64() ? static_cast<std::uint32_t>(std::min<std::uint64_t>(status->limbs[0], 255)) : 255;
   TRY(check_account_status(call, account, number));
+  // NOLINTNEXTLINE(clang-analyzer-optin.core.EnumCastOutOfRange): check_account_status() has checked the range.
   return change_status(call, {account, static_cast<AccountStatus>(number), governor->signers_needed > 1});
 }
 

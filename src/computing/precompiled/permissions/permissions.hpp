@@ -26,8 +26,8 @@ using Selector = FixedBytes<4>;  // of a method
 struct Permissions {
   std::optional<Address> admin;  // of a contract
   AccountStatus status = AccountStatus::normal;
-  BlockNumber frozen_until = 0;  // The last block of a freeze by individual governors, or 0.
-  Bytes rules;                   // of a contract's methods: selector(4) rule(1), in order
+  BlockNumber frozen_until = 0;     // The last block of a freeze by individual governors, or 0.
+  Bytes rules;                      // of a contract's methods: selector(4) rule(1), in order
   std::int64_t frozen_until_s = 0;  // With `frozen_until`, the Deadline of that freeze.
 
   static void fields(auto& self, auto&& field) {

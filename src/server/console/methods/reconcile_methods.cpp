@@ -87,7 +87,7 @@ Result<std::string> given_rules(const Call& call) {
       return fail(Code::bad_request, "rules: each item must be three strings: [section, key, value]");
     const auto [section, key, value] = rule.get<std::array<std::string, 3>>();
     TRY(check_rule_key(section, key));
-    if (value.size() > kRuleValueBytesMax || !is_one_line(section + key + value))
+    if (value.size() > kRuleValueBytesMax || !is_one_line(section) || !is_one_line(key) || !is_one_line(value))
       return fail(Code::bad_request, "rules: {:.64} must be one line of at most {} bytes", key, kRuleValueBytesMax);
     if (section != previous_section) text += fmt::format("{}[{}]\n", text.empty() ? "" : "\n", section);
     previous_section = section;
