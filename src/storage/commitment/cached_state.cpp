@@ -122,9 +122,9 @@ void preload(const Trie& trie, const ReadRows& read, NodeCache& cache, const std
     const auto rows = read(next.keys);
     if (!rows) return;
     std::vector<NodePtr> loaded;
+    const std::vector<NodePtr> parsed = Node::parse_all(trie.suite, next.keys, *rows);
     for (std::size_t i = 0; i < next.keys.size(); ++i) {
-      const std::optional<Bytes>& row = (*rows)[i];
-      const NodePtr stored = row ? Node::parse(trie.suite, next.keys[i], *row) : nullptr;
+      const NodePtr& stored = parsed[i];
       if (stored && stored->hash == next.hashes[i]) parents.push_back(loaded.emplace_back(stored));
       else if (auto unsaved = trie.node(next.keys[i], next.hashes[i].bytes.data())) parents.push_back(*unsaved);
     }

@@ -11,6 +11,22 @@
 #include "storage/commitment/sized.hpp"
 
 namespace hanse::commitment {
+namespace {
+
+// Returns null if the row is malformed. Only a top node gets its hash, because its row contains it.
+boost::intrusive_ptr<Node> parse_without_hashing(BytesView key, BytesView row) {
+  auto node = Node::make(key, row.size());
+  put_bytes(node->row_to_write(), row);
+  RowLayout layout;
+  if (!layout.read(*node)) return nullptr;
+  if (!node->is_top()) return node;
+  const BytesView item = layout.child(0).item;
+  if (item.size() != kHashItemSize) return nullptr;
+  node->hash = Hash::of(item.subspan(1));
+  return node;
+}
+
+}  // namespace
 
 NodeKey::NodeKey(const Owner& owner) : NodeKey(owner, {}) { bytes_[size_ - 1] = kTopDepth; }
 
@@ -44,14 +60,28 @@ void intrusive_ptr_release(const Node* node) {
 }
 
 NodePtr Node::parse(Suite suite, BytesView key, BytesView row) {
-  const auto node = make(key, row.size());
-  put_bytes(node->row_to_write(), row);
-  Children children;
-  if (!node->read(children)) return nullptr;
-  const bool is_top = node->is_top();
-  if (is_top && children[0].item.size() != kHashItemSize) return nullptr;
-  node->hash = is_top ? Hash::of(children[0].item.subspan(1)) : hash_of(suite, node->rlp());
+  const auto node = parse_without_hashing(key, row);
+  if (node && !node->is_top()) node->hash = hash_of(suite, node->rlp());
   return node;
+}
+
+std::vector<NodePtr> Node::parse_all(Suite suite, std::span<const Bytes> keys,
+                                     std::span<const std::optional<Bytes>> rows) {
+  std::vector<NodePtr> nodes;
+  std::vector<Node*> branches;
+  std::vector<BytesView> encodings;
+  for (std::size_t i = 0; i < keys.size(); ++i) {
+    auto node = rows[i] ? parse_without_hashing(keys[i], *rows[i]) : nullptr;
+    if (node && !node->is_top()) {
+      branches.push_back(node.get());
+      encodings.push_back(node->rlp());
+    }
+    nodes.emplace_back(std::move(node));
+  }
+  std::vector<Hash> hashes(branches.size());
+  hash_each(suite, encodings, hashes);
+  for (std::size_t i = 0; i < branches.size(); ++i) branches[i]->hash = hashes[i];
+  return nodes;
 }
 
 BytesView Node::rlp() const { return row().subspan(kRowHeadSize, read_be<std::uint16_t>(row().data())); }

@@ -57,6 +57,9 @@ class Node {
     return (sizeof(Node) + key_size + row_size + kLineBytes - 1) / kLineBytes;
   }
   static NodePtr parse(Suite suite, BytesView key, BytesView row);  // Returns null if the row is malformed.
+  // Like parse() for each row, but hashes them together. A missing row gives null.
+  static std::vector<NodePtr> parse_all(Suite suite, std::span<const Bytes> keys,
+                                        std::span<const std::optional<Bytes>> rows);
 
   BytesView key() const { return {bytes(), key_size_}; }
   BytesView row() const { return {bytes() + key_size_, row_size_}; }

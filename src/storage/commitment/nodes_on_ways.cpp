@@ -65,11 +65,9 @@ class Ways {
         keys.push_back(to_bytes(steps[i].key));
       const auto rows = read(keys);
       if (!rows) return;
-      for (std::size_t i = 0; i < keys.size(); ++i) {
-        const std::optional<Bytes>& row = (*rows)[i];
-        NodePtr node = row ? Node::parse(trie_.suite, keys[i], *row) : nullptr;
-        if (node && node->hash == steps[first + i].hash) nodes[first + i] = std::move(node);
-      }
+      std::vector<NodePtr> parsed = Node::parse_all(trie_.suite, keys, *rows);
+      for (std::size_t i = 0; i < keys.size(); ++i)
+        if (parsed[i] && parsed[i]->hash == steps[first + i].hash) nodes[first + i] = std::move(parsed[i]);
     }
   }
 

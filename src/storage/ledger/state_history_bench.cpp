@@ -76,7 +76,8 @@ void ReadSlot(benchmark::State& run) {
   for (auto _ : run) CHECK(state.get(key_of_slot(prng.below(kSlots)))->has_value());
   run.counters["bytes_per_change"] = contract.bytes_per_change;
 }
-BENCHMARK(ReadSlot)->Arg(0)->Arg(kDepth)->Iterations(200'000)->Repetitions(5)->Unit(benchmark::kMicrosecond);
+BENCHMARK(ReadSlot)->Arg(0)->Arg(10)->Arg(1'000)->Arg(kDepth)->Iterations(100'000)->Repetitions(5)->Unit(
+    benchmark::kMicrosecond);
 
 }  // namespace
 }  // namespace hanse::ledger

@@ -100,6 +100,86 @@ TEST_F(AnAgeingStore, DropsForgottenHistoryAfterAMonth) {
   EXPECT_TRUE(has(0x90, 30));
 }
 
+TEST_F(AnAgeingStore, RewritesHistoryAndTheHashIndexOnlyAFewTimes) {
+  constexpr std::uint64_t kFlushCount = 300, kRowBytes = 10'000;
+  std::map<std::string, std::uint64_t> sizes;
+  const auto note_sizes = [&] {
+    for (const std::string& name : files(".sst"))
+      EXPECT_TRUE(disk->GetFileSize("/data/" + name, {}, &sizes[name], nullptr).ok());
+  };
+  for (std::uint64_t flush = 0; flush < kFlushCount; ++flush) {
+    for (const std::uint8_t tag : {0x84, 0x90})
+      for (const std::uint64_t number : {flush, 2 * kFlushCount - flush})
+        write(tag, number, kRowBytes);  // They overlap.
+    compact();
+    note_sizes();
+    reopen();
+    note_sizes();
+  }
+  std::uint64_t written = 0;
+  for (const auto& [name, size] : sizes) written += size;
+  EXPECT_LT(written / (4 * kFlushCount * kRowBytes), 5u);
+}
+
+TEST_F(AnAgeingStore, MergesLargeHistoryTablesOnlyOnceTheyAreRead) {
+  constexpr std::uint64_t kTableCount = 14;
+  for (std::uint64_t table = 0; table < kTableCount; ++table) {
+    write(0x90, table, 1'100'000);
+    write(0x90, 100 - table);  // The tables overlap.
+    reopen();
+    compact();
+  }
+  const auto read_and_write = [&](int read_count) {
+    for (int read = 0; read < read_count; ++read)
+      ASSERT_TRUE(store->snapshot()->scan(key_at(0x90, 50), key_at(0x90, 60), [](auto, auto) { return false; }));
+    write(0x61, 0);
+    compact();
+  };
+  read_and_write(900);
+  EXPECT_GE(files(".sst").size(), kTableCount);
+  read_and_write(100);
+  EXPECT_LT(files(".sst").size(), 4u);
+}
+
+TEST_F(AnAgeingStore, MergesSmallHistoryTablesThatNobodyReads) {
+  for (std::uint64_t table = 0; table < 40; ++table) {
+    write(0x90, table);
+    write(0x90, 100 - table);
+    compact();
+    reopen();
+  }
+  EXPECT_LT(files(".sst").size(), 16u);
+}
+
+TEST_F(AnAgeingStore, ScansTheVersionsOfAKeyAcrossTablesOfAnyDates) {
+  constexpr std::uint64_t kDateCount = 200;
+  std::set<std::uint64_t> dates;
+  for (std::uint64_t step = 0; step < kDateCount; step += 1 + prng.below(4)) {
+    const std::uint64_t date = prng.chance(1, 5) ? prng.below(kDateCount) : step;
+    if (dates.erase(date) > 0) {
+      WriteBatch batch;
+      batch.erase(key_at(0x90, date));
+      ASSERT_TRUE(store->write(batch, true));
+    } else {
+      write(0x90, *dates.insert(date).first);
+    }
+    if (prng.chance(1, 2)) reopen();
+    compact();
+    for (std::uint64_t from = 0; from < kDateCount; ++from) {
+      const std::uint64_t end = from + 1 + prng.below(kDateCount), count_max = 1 + prng.below(20);
+      std::vector<Bytes> found, expected;
+      ASSERT_TRUE(store->snapshot()->scan(key_at(0x90, from), key_at(0x90, end), [&](BytesView key, BytesView) {
+        found.push_back(to_bytes(key));
+        return found.size() < count_max;
+      }));
+      for (const std::uint64_t kept : dates)
+        if (kept >= from && kept < end && expected.size() < count_max) expected.push_back(key_at(0x90, kept));
+      ASSERT_EQ(found, expected) << from;
+    }
+  }
+  EXPECT_GT(files(".sst").size(), 1u);
+}
+
 TEST_F(AnAgeingStore, RewritesOnlyTheTablesAroundACompetingProposal) {
   std::set<std::string> oldest;
   for (std::uint64_t number = 0; number < 15; ++number) {

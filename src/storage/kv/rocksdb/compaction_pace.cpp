@@ -25,6 +25,7 @@ constexpr std::chrono::microseconds kWriteDelayMax{50'000};
 // Opening a ledger raises the number below which history is forgotten up to twice, even if all history is kept.
 constexpr std::uint64_t kForgettingCountMin = 8;
 constexpr const char* kHistoryRewriteSeconds = "2592000";  // 30 days
+constexpr int kDatedReadsMin = 1'000;  // After so many reads, history counts as being read until the store closes.
 
 // Options for universal compaction. Unbounded, it rewrites a whole column family when new SST files outgrow the old
 // ones.
@@ -32,6 +33,15 @@ const OptionTexts kAnyCompaction{
     {"compaction_options_universal", "{max_merge_width=4294967295;max_size_amplification_percent=200;}"}};
 const OptionTexts kSmallCompactions{
     {"compaction_options_universal", "{max_merge_width=4;max_size_amplification_percent=1000000;}"}};
+
+// Returns the number of level-0 files, or 0 if RocksDB cannot tell.
+int young_table_count(rocksdb::DB& db, rocksdb::ColumnFamilyHandle* family) {
+  std::string text;
+  int count = 0;
+  if (db.GetProperty(family, "rocksdb.num-files-at-level0", &text))
+    std::from_chars(text.data(), text.data() + text.size(), count);
+  return count;
+}
 
 // Returns the size of the largest compaction that the family's current files allow.
 std::uint64_t estimate_compaction_bytes(const rocksdb::ColumnFamilyMetaData& family) {
@@ -53,6 +63,7 @@ void CompactionPace::wait(std::size_t bytes) {
   if (now - fitted_at_ >= kFitEvery) {
     fitted_at_ = now;
     fit_to_disk();
+    has_small_tables_ = has_many_small_dated_tables();
   }
   fit_to_history();
   if (now - looked_at_ >= kLookEvery) {
@@ -65,12 +76,8 @@ void CompactionPace::wait(std::size_t bytes) {
 
 bool CompactionPace::is_behind() const {
   return std::ranges::any_of(families_.all(), [this](rocksdb::ColumnFamilyHandle* family) {
-    std::string count;
-    int tables = 0;
-    if (Families::rows_in(family->GetName()) != Rows::changing) return false;
-    if (!db_.GetProperty(family, "rocksdb.num-files-at-level0", &count)) return false;
-    std::from_chars(count.data(), count.data() + count.size(), tables);
-    return tables >= kYoungTablesMax && room_.is_compacting(family->GetName());
+    return Families::rows_in(family->GetName()) == Rows::changing &&
+           young_table_count(db_, family) >= kYoungTablesMax && room_.is_compacting(family->GetName());
   });
 }
 
@@ -108,11 +115,31 @@ void CompactionPace::fit_to_disk() {
 // would not reach the old files for a long time, so history that is being forgotten is also rewritten monthly.
 void CompactionPace::fit_to_history() {
   const bool rewrites = forgetting_count_ >= kForgettingCountMin && !only_small_;
-  if (std::exchange(rewrites_history_, rewrites) == rewrites) return;
+  if (std::exchange(rewrites_history_, rewrites) != rewrites)
+    set_dated_option("periodic_compaction_seconds", rewrites ? kHistoryRewriteSeconds : "0");
+  const int limit = dated_read_count_ >= kDatedReadsMin || has_small_tables_ ? limits_.dated : limits_.unread_dated;
+  if (std::exchange(dated_limit_, limit) != limit)
+    set_dated_option("level0_file_num_compaction_trigger", std::to_string(limit));
+}
+
+void CompactionPace::note_dated_read() const {
+  if (dated_read_count_ < kDatedReadsMin) ++dated_read_count_;
+}
+
+// Restarts and a quiet ledger produce small files, which cost little to merge.
+bool CompactionPace::has_many_small_dated_tables() const {
+  return std::ranges::any_of(families_.all(), [this](rocksdb::ColumnFamilyHandle* family) {
+    std::uint64_t bytes = 0;
+    if (Families::rows_in(family->GetName()) != Rows::dated) return false;
+    const int count = young_table_count(db_, family);
+    return count >= limits_.dated && db_.GetIntProperty(family, "rocksdb.live-sst-files-size", &bytes) &&
+           bytes < kSmallTableBytes * static_cast<std::uint64_t>(count);
+  });
+}
+
+void CompactionPace::set_dated_option(const std::string& name, const std::string& value) {
   for (rocksdb::ColumnFamilyHandle* family : families_.all())
-    if (Families::rows_in(family->GetName()) == Rows::dated)
-      static_cast<void>(
-          db_.SetOptions(family, {{"periodic_compaction_seconds", rewrites ? kHistoryRewriteSeconds : "0"}}));
+    if (Families::rows_in(family->GetName()) == Rows::dated) static_cast<void>(db_.SetOptions(family, {{name, value}}));
 }
 
 }  // namespace hanse::kv

@@ -16,7 +16,7 @@ namespace hanse::kv {
 // Call release() before closing the store, which waits for its compactions.
 class HeldCompactions {
  public:
-  std::unique_ptr<KvStore> open_store() { return open_rocksdb_on(*env_, "/data").value(); }
+  std::unique_ptr<KvStore> open_store() { return open_rocksdb_on(*env_, "/data", {}, nullptr, kFewTables).value(); }
 
   // Holds the next `count` compactions that write a file.
   void hold(int count) {

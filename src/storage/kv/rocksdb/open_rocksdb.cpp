@@ -28,6 +28,7 @@
 #include "storage/kv/rocksdb/log_check.hpp"
 #include "storage/kv/rocksdb/ordered_logs.hpp"
 #include "storage/kv/rocksdb/reclaimer.hpp"
+#include "storage/kv/rocksdb/rocks_snapshot.hpp"
 #include "storage/kv/rocksdb/rocks_store.hpp"
 #include "storage/kv/rocksdb/store_env.hpp"
 #include "storage/kv/rocksdb/table_check.hpp"
@@ -37,10 +38,8 @@
 namespace hanse::kv {
 namespace {
 
-constexpr std::size_t kTogether = 32;                     // keys that are looked for at once, as RocksDB does it
 constexpr int kCacheShardBits = 3;                        // an eighth of the cache each: more than what one table keeps in one block
-constexpr int kYoungTables = 8;                           // then they become one with the next level, which is written again
-constexpr int kDatedTables = 3;                           // the same of dated rows: a read looks into all of them
+constexpr int kRisingTables = 8;                          // Compaction only moves these, so it can start early.
 constexpr int kWriteBuffers = 4;                          // of a family; what they hold together is bounded before
 // The limit of the write-ahead log, at which the oldest write buffer is flushed, grows with the write buffers.
 constexpr std::size_t kLogBytesMin = 48u << 20, kLogBytesMax = 128u << 20;
@@ -51,81 +50,6 @@ constexpr std::size_t kSyncEveryBytes = 1u << 20;         // so that no single s
 // A store runs one flush and three compactions at a time. It does not wait for write pressure to use all three, because
 // it has no soft limit on pending compaction bytes. All stores of a process share the threads.
 constexpr int kBackgroundJobs = 4, kFlushThreads = 4, kCompactionThreads = 8;
-
-rocksdb::Slice slice(BytesView bytes) { return {reinterpret_cast<const char*>(bytes.data()), bytes.size()}; }
-BytesView view(const rocksdb::Slice& slice) { return {reinterpret_cast<const std::uint8_t*>(slice.data()), slice.size()}; }
-
-Result<std::optional<Bytes>> read(rocksdb::DB& db, const Families& families, const rocksdb::ReadOptions& options, BytesView key,
-                                  Diagnosis& diagnosis) {
-  rocksdb::PinnableSlice value;
-  const auto status = db.Get(options, families.of(key), slice(key), &value);
-  if (status.IsNotFound()) return std::nullopt;
-  if (!status.ok()) return std::unexpected(diagnosis.error_of_read(status));
-  return to_bytes(view(value));
-}
-
-class RocksSnapshot final : public Snapshot {
- public:
-  RocksSnapshot(rocksdb::DB& db, const Families& families, Diagnosis& diagnosis)
-      : db_(db), families_(families), diagnosis_(diagnosis), snapshot_(db.GetSnapshot()) {
-    options_.snapshot = snapshot_;
-  }
-  ~RocksSnapshot() override { db_.ReleaseSnapshot(snapshot_); }
-
-  Result<std::optional<Bytes>> get(BytesView key) const override { return read(db_, families_, options_, key, diagnosis_); }
-
-  Result<Values> get_all(std::span<const Bytes> keys) const override {
-    Values values(keys.size());
-    std::array<rocksdb::Slice, kTogether> wanted;
-    std::array<rocksdb::PinnableSlice, kTogether> found;
-    std::array<rocksdb::Status, kTogether> statuses;
-    for (std::size_t first = 0, count; first < keys.size(); first += count) {
-      rocksdb::ColumnFamilyHandle* family = families_.of(keys[first]);
-      for (count = 0; count < kTogether && first + count < keys.size() && families_.of(keys[first + count]) == family;
-           ++count)
-        wanted[count] = slice(keys[first + count]);
-      db_.MultiGet(options_, family, count, wanted.data(), found.data(), statuses.data());
-      for (std::size_t i = 0; i < count; ++i) {
-        if (statuses[i].ok()) values[first + i] = to_bytes(view(found[i]));
-        else if (!statuses[i].IsNotFound()) return std::unexpected(diagnosis_.error_of_read(statuses[i]));
-        found[i].Reset();
-      }
-    }
-    return values;
-  }
-
-  Result<void> scan(BytesView first, BytesView last,
-                    const std::function<bool(BytesView, BytesView)>& visit) const override {
-    bool more = true;
-    for (Bytes from = to_bytes(first), end; more && std::ranges::lexicographical_compare(from, last); from = std::move(end)) {
-      end = families_.end_of(from, last);
-      TRY(scan_family(from, end, visit, more));
-    }
-    return {};
-  }
-
- private:
-  Result<void> scan_family(BytesView first, BytesView last, const std::function<bool(BytesView, BytesView)>& visit,
-                           bool& more) const {
-    rocksdb::ReadOptions options = options_;
-    const rocksdb::Slice upper = slice(last);
-    options.iterate_upper_bound = &upper;
-    // Within one of them a dated row is found without sorting those that are in no table yet.
-    options.prefix_same_as_start =
-        Families::is_dated(first) && std::ranges::equal(without_version(first), without_version(last));
-    options.total_order_seek = !options.prefix_same_as_start;
-    const std::unique_ptr<rocksdb::Iterator> at(db_.NewIterator(options, families_.of(first)));
-    for (at->Seek(slice(first)); more && at->Valid(); at->Next()) more = visit(view(at->key()), view(at->value()));
-    if (!at->status().ok()) return std::unexpected(diagnosis_.error_of_read(at->status()));
-    return {};
-  }
-
-  rocksdb::DB& db_;
-  const Families& families_;
-  Diagnosis& diagnosis_;
-  const rocksdb::Snapshot* snapshot_;
-  rocksdb::ReadOptions options_;
-};
 
 std::shared_ptr<rocksdb::FileSystem> files_of(rocksdb::Env& disk, const std::shared_ptr<EncryptedFiles>& encrypted) {
   return encrypted ? encrypted : disk.GetFileSystem();
@@ -154,12 +78,12 @@ struct Opened {
 
 class RocksStore final : public KvStore {
  public:
-  RocksStore(std::unique_ptr<Opened> opened, std::shared_ptr<Diagnosis> diagnosis)
+  RocksStore(std::unique_ptr<Opened> opened, std::shared_ptr<Diagnosis> diagnosis, const TableLimits& limits)
       : diagnosis_(std::move(diagnosis)),
         opened_(std::move(opened)),
         db_(*opened_->db),
         families_(*opened_->families),
-        pace_(db_, families_, *opened_->room, *diagnosis_),
+        pace_(db_, families_, *opened_->room, *diagnosis_, limits),
         writer_(db_, families_) {}
 
   Result<void> write(const WriteBatch& batch, bool sync) override {
@@ -177,9 +101,11 @@ class RocksStore final : public KvStore {
     return {};
   }
 
-  Result<std::optional<Bytes>> get(BytesView key) const override { return read(db_, families_, {}, key, *diagnosis_); }
+  Result<std::optional<Bytes>> get(BytesView key) const override {
+    return read_row(db_, families_, {}, key, *diagnosis_);
+  }
   std::unique_ptr<Snapshot> snapshot() const override {
-    return std::make_unique<RocksSnapshot>(db_, families_, *diagnosis_);
+    return std::make_unique<RocksSnapshot>(db_, families_, *diagnosis_, &pace_);
   }
   std::optional<Error> broken() const override { return diagnosis_->broken(); }
   void settle() override {
@@ -211,7 +137,7 @@ class RocksStore final : public KvStore {
   Result<void> erase_range(const KeyRange& range) {
     rocksdb::ColumnFamilyHandle* family = families_.of(range.first);
     CHECK(family == families_.of(range.last));
-    const rocksdb::Slice first = slice(range.first), last = slice(range.last);
+    const rocksdb::Slice first = as_text(range.first), last = as_text(range.last);
     if (const auto removed = rocksdb::DeleteFilesInRange(&db_, family, &first, &last, false); !removed.ok())
       return std::unexpected(diagnosis_->error_of(removed));
     TRY(erase_rows(range));
@@ -310,7 +236,6 @@ rocksdb::Options options_with(rocksdb::Env& env, const std::shared_ptr<Diagnosis
   options.memtable_factory = hashed_rows({.first_ordered = kFirstOrderedTag});
   options.max_total_wal_size = std::clamp(most.write_buffer_bytes / 2, kLogBytesMin, kLogBytesMax);
   options.level_compaction_dynamic_level_bytes = true;
-  options.level0_file_num_compaction_trigger = kYoungTables;
   options.level0_slowdown_writes_trigger = options.level0_stop_writes_trigger = std::numeric_limits<int>::max();
   options.soft_pending_compaction_bytes_limit = options.hard_pending_compaction_bytes_limit = 0;  // see CompactionPace
   // Reads of the state find something nearly always, and the lowest level has nine rows of ten. So the other filters
@@ -332,12 +257,11 @@ rocksdb::Options options_with(rocksdb::Env& env, const std::shared_ptr<Diagnosis
 // Families of rows that are written once. Universal compaction moves tables that do not overlap; the other one does
 // too, but writes each again at the last level once the snapshots of its time are gone.
 rocksdb::ColumnFamilyOptions options_of(const std::string& name, const rocksdb::Options& options,
-                                        rocksdb::BlockBasedTableOptions table,
+                                        rocksdb::BlockBasedTableOptions table, const TableLimits& limits,
                                         const std::shared_ptr<const std::atomic<std::uint64_t>>& forgotten_below) {
   const Rows rows = Families::rows_in(name);
   rocksdb::ColumnFamilyOptions family(options);
-  const bool has_large_budget = options.max_total_wal_size > kLogBytesMin;  // Then more filters stay cached.
-  if (rows == Rows::changing && has_large_budget) family.level0_file_num_compaction_trigger = 2 * kYoungTables;
+  family.level0_file_num_compaction_trigger = limits.changing;
   if (Families::holds_hashes(name)) {
     // A checkpoint replaces most trie nodes. Compacting after each one would write them all twice.
     family.max_bytes_for_level_base = std::max(family.max_bytes_for_level_base, 8 * options.max_total_wal_size);
@@ -350,6 +274,7 @@ rocksdb::ColumnFamilyOptions options_of(const std::string& name, const rocksdb::
     family.optimize_filters_for_hits = false;
   }
   if (rows == Rows::rising) {
+    family.level0_file_num_compaction_trigger = kRisingTables;
     family.compression = rocksdb::kZSTD;  // These entries are most of the database, and are compressed only once.
     family.compression_opts.level = 1;
     table.filter_policy.reset();
@@ -358,12 +283,16 @@ rocksdb::ColumnFamilyOptions options_of(const std::string& name, const rocksdb::
     // Each row of a batch is looked for from the one before it on.
     family.memtable_insert_with_hint_prefix_extractor.reset(rocksdb::NewFixedPrefixTransform(1));
   }
-  if (rows == Rows::scattered) family.memtable_factory = hashed_rows({});
+  if (rows == Rows::scattered) {
+    family.level0_file_num_compaction_trigger = limits.scattered;
+    family.memtable_factory = hashed_rows({});
+  }
   if (rows == Rows::dated) {
     family.compaction_filter_factory = std::make_shared<ForgetDatedNow>(forgotten_below);
     family.prefix_extractor = std::make_shared<const WithoutDate>();
     family.memtable_factory = hashed_rows({.are_versioned = true});
-    family.level0_file_num_compaction_trigger = has_large_budget ? 2 * kDatedTables : kDatedTables;
+    family.level0_file_num_compaction_trigger = limits.unread_dated;  // CompactionPace lowers it.
+    family.table_properties_collector_factories = {std::make_shared<DateCollectors>()};
     table.whole_key_filtering = false;
   }
   // A filter that does not stay in the cache is read again for each lookup, which takes longer than the lookup. So a
@@ -379,14 +308,14 @@ rocksdb::ColumnFamilyOptions options_of(const std::string& name, const rocksdb::
 
 Result<std::unique_ptr<Opened>> open_with(rocksdb::Env& env, const std::shared_ptr<EncryptedFiles>& encrypted,
                                           const std::string& folder, const std::shared_ptr<Diagnosis>& diagnosis,
-                                          const StoreMemory& most, bool read_only) {
+                                          const StoreMemory& most, bool read_only, const TableLimits& limits = {}) {
   auto out = std::make_unique<Opened>(env, encrypted, *diagnosis);
   const rocksdb::BlockBasedTableOptions table = table_with(most);
   rocksdb::Options options = options_with(out->env, diagnosis, most);
   options.wal_filter = &out->sequence_check;
   options.listeners.push_back(std::make_shared<WatchCompactions>(out->room));
   out->options_of = [=, below = out->forgotten_below](const std::string& name) {
-    return options_of(name, options, table, below);
+    return options_of(name, options, table, limits, below);
   };
   std::vector<std::string> names;
   if (const auto listed = Families::on_disk(options, folder, names); !listed.ok())
@@ -409,14 +338,15 @@ Result<std::unique_ptr<Opened>> open_with(rocksdb::Env& env, const std::shared_p
 
 // Logs are checked under the folder's lock: one that another process is writing would look torn.
 Result<std::unique_ptr<KvStore>> open_rocksdb_on(rocksdb::Env& disk, const std::string& folder, const StoreMemory& most,
-                                                 const std::shared_ptr<EncryptedFiles>& encrypted) {
+                                                 const std::shared_ptr<EncryptedFiles>& encrypted,
+                                                 const TableLimits& limits) {
   StoreEnv env(disk, files_of(disk, encrypted));
   const auto diagnosis = std::make_shared<Diagnosis>(folder);
   TRY(with_lock(env, folder, [&] { return check_logs(env, folder, true); }));
   auto aside = TRY(TablesAside::put(env, folder));
   disk.IncBackgroundThreadsIfNeeded(kFlushThreads, rocksdb::Env::HIGH);
   disk.IncBackgroundThreadsIfNeeded(kCompactionThreads, rocksdb::Env::LOW);
-  auto opened = open_with(disk, encrypted, folder, diagnosis, most, false);
+  auto opened = open_with(disk, encrypted, folder, diagnosis, most, false, limits);
   if (!opened) {
     TRY(aside.back());
     if (opened.error().code == Code::corrupt) opened.error().text += aside.text();
@@ -425,12 +355,12 @@ Result<std::unique_ptr<KvStore>> open_rocksdb_on(rocksdb::Env& disk, const std::
   aside.remove();
   remove_empty_logs(env, folder);
   if (encrypted && !encrypted->folder().has("/CURRENT")) TRY(encrypted->folder().write_format_mark());
-  const auto row = TRY(read(*(*opened)->db, *(*opened)->families, {}, Bytes{kFormatTag}, *diagnosis));
+  const auto row = TRY(read_row(*(*opened)->db, *(*opened)->families, {}, Bytes{kFormatTag}, *diagnosis));
   if (!row)  // nothing else was written either
     if (const auto made = (*opened)->families->add_missing((*opened)->options_of); !made.ok())
       return std::unexpected(diagnosis->error_of(made));
   (*opened)->merger.start(*(*opened)->db, *(*opened)->families);
-  auto store = std::make_unique<RocksStore>(std::move(*opened), diagnosis);
+  auto store = std::make_unique<RocksStore>(std::move(*opened), diagnosis, limits);
   TRY(check_format(*store, folder));
   return store;
 }
@@ -448,7 +378,7 @@ Result<void> inspect_rocksdb_on(rocksdb::Env& disk, const std::string& folder,
   const auto opened = TRY(open_with(disk, encrypted, folder, diagnosis, {}, true));
   if (const auto whole = reads_all ? opened->db->VerifyChecksum() : rocksdb::Status(); !whole.ok())
     return std::unexpected(diagnosis->error_of(whole));
-  const auto row = TRY(read(*opened->db, *opened->families, {}, Bytes{kFormatTag}, *diagnosis));
+  const auto row = TRY(read_row(*opened->db, *opened->families, {}, Bytes{kFormatTag}, *diagnosis));
   return row ? check_format_row(*row, folder) : Result<void>();
 }
 

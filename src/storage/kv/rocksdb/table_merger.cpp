@@ -12,7 +12,7 @@
 namespace hanse::kv {
 namespace {
 
-constexpr std::uint64_t kSmallTableBytes = 1u << 20, kMergedTableBytes = 64u << 20;
+constexpr std::uint64_t kMergedTableBytes = 64u << 20;
 constexpr std::size_t kSmallTablesMin = 8;
 constexpr int kMergesPerJobMax = 16;
 constexpr std::chrono::seconds kMergerWaitMax{1};

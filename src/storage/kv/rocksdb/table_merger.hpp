@@ -24,6 +24,7 @@
 
 namespace hanse::kv {
 
+constexpr std::uint64_t kSmallTableBytes = 1u << 20;
 constexpr std::uint64_t kMergedBytesMax = 256u << 20;
 
 struct MergePlan {

@@ -27,7 +27,7 @@ inline Result<std::shared_ptr<EncryptedFiles>> test_files(rocksdb::Env& env, con
 inline Result<std::unique_ptr<KvStore>> open_test_store(rocksdb::Env& env, TestCipher cipher,
                                                         const StoreMemory& most = {}) {
   const auto files = cipher ? test_files(env, test_keys(*cipher)) : nullptr;
-  return files ? open_rocksdb_on(env, "/data", most, *files) : pass(files);
+  return files ? open_rocksdb_on(env, "/data", most, *files, kFewTables) : pass(files);
 }
 
 }  // namespace hanse::kv
