@@ -8,7 +8,6 @@ import { mkdirSync, mkdtempSync, openSync, rmSync, writeFileSync } from 'node:fs
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { accounts, ethers, freePorts, option, rpc, until } from '../tests/e2e/harness/chain.mjs';
-import { settle } from './node-processes.mjs';
 import { Session } from './session.mjs';
 
 const kChainId = 20200, kNodeCount = 4;
@@ -16,12 +15,14 @@ const kForks = ['homestead', 'eip150', 'eip155', 'eip158', 'byzantium', 'constan
 const gasLimit = option('quorum-gas', 700_000_000), blockSeconds = option('quorum-block-seconds', 1);
 const kEnvironment = { PRIVATE_CONFIG: 'ignore', GOGC: String(option('quorum-gogc', 400)) };
 const kOptions = `--networkid ${kChainId} --nodiscover --nat none --ipcdisable --syncmode full --verbosity 2 --cache 1024
-  --mine --miner.threads 1 --miner.gasprice 0 --miner.gaslimit ${gasLimit} --miner.gastarget ${gasLimit}
-  --txpool.globalslots 50000 --txpool.globalqueue 50000 --txpool.nolocals --http --http.addr 127.0.0.1 ${option('quorum-options', '')}`;
+  --cache.noprefetch --miner.recommit 3s --miner.gasprice 0 --miner.gaslimit ${gasLimit} --miner.gastarget ${gasLimit}
+  --txpool.globalslots 50000 --txpool.globalqueue 50000 --txpool.nolocals --http --http.addr 127.0.0.1 --http.api eth,net,miner
+  ${option('quorum-options', '')}`;
 
 /** @param {string[]} validators */
 function genesisFor(validators) {
-  const qbft = { epochLength: 30_000, blockPeriodSeconds: blockSeconds, requestTimeoutSeconds: 60, policy: 0, ceil2Nby3Block: 0 };
+  // Without a long period for empty blocks, an empty proposal overtakes every large one, and the chain stalls.
+  const qbft = { emptyBlockPeriodSeconds: 600, epochLength: 30_000, blockPeriodSeconds: blockSeconds, requestTimeoutSeconds: 20, policy: 0, ceil2Nby3Block: 0 };
   return {
     config: { chainId: kChainId, ...Object.fromEntries(kForks.map(fork => [`${fork}Block`, 0])), isQuorum: true, txnSizeLimit: 128, qbft },
     extraData: ethers.encodeRlp([ethers.ZeroHash, [...validators].sort(), [], '0x', []]),
@@ -33,6 +34,7 @@ function genesisFor(validators) {
 }
 
 export class GoQuorumSession extends Session {
+  batch = option('quorum-batch', 250);
   directory = mkdtempSync(join(tmpdir(), 'goquorum-'));
   /** @type {import('node:child_process').ChildProcess[]} */ children = [];
 
@@ -56,12 +58,12 @@ export class GoQuorumSession extends Session {
       await until(`GoQuorum's node ${i} responds`, 60_000, () => rpc(urls[i], 'eth_blockNumber'));
     }
     this.nodes = { urls, pids: this.children.map(child => child.pid) };
-    await until('GoQuorum commits a block', 180_000, async () => Number(await rpc(urls[0], 'eth_blockNumber')) > 0);
+    // A validator that proposes before it has peers would stall the chain until the round times out.
+    for (const url of urls) await until('GoQuorum has all its peers', 60_000, async () => Number(await rpc(url, 'net_peerCount')) === kNodeCount - 1);
+    await Promise.all(urls.map(url => rpc(url, 'miner_start', 1)));
     await this.addSenders(senders);
   }
 
-  // The nodes keep writing empty blocks, so only their CPU time can show that they are idle.
-  drain() { return settle(this.nodes.pids, '', () => 0); }
   finish() { return {}; }
 
   async discard() {

@@ -16,6 +16,7 @@ and every transaction has a sender that has not signed before. At full speed, a 
 export class Session {
   credentials = {}; // Environment variables for the generator.
   committed = 0;
+  batch = batch; // Transactions per request.
 
   // `preparer` is the binary that prepares the state. `cores` restricts the nodes to that many CPUs, and `budgetMb` sets
   // their memory budget.

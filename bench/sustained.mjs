@@ -14,7 +14,7 @@ import { hanse, now, option } from '../tests/e2e/harness/chain.mjs';
 import { kCometBftSkipped, measureCometBft } from './cometbft.mjs';
 import { bytesWritten, cpuUs, isSelected, outputDirectory, peakRssMiB, releasedProgram, threadCpuUs, total } from './figures.mjs';
 import { GoQuorumSession } from './goquorum.mjs';
-import { batch, withSession } from './session.mjs';
+import { withSession } from './session.mjs';
 import { DefaultSite, ProductionSite } from './site.mjs';
 import { partName, renderSustained } from './sustained-report.mjs';
 
@@ -34,7 +34,7 @@ const readUsage = session => mapValues(session.processes, pid => ({ cpu: cpuUs(p
 // that would count as the processes' work.
 async function measure(session, txs, ...args) {
   const before = readUsage(session);
-  const report = await session.send('--txs', txs, '--batch', batch, '--skip-receipts', ...args);
+  const report = await session.send('--txs', txs, '--batch', session.batch, '--skip-receipts', ...args);
   const sentAt = now();
   await session.drain();
   const perTx = (after, earlier = 0) => Math.max(0, after - earlier) / report.committed;
@@ -57,7 +57,7 @@ async function measure(session, txs, ...args) {
 function measureSustained(options, { shortTxs, longTxs, longSeconds = 0, halfLoadSeconds }) {
   const spareSenders = 2 * shortTxs; // for the run at half load
   return withSession({ ...options, senders: 2 * shortTxs + longTxs + spareSenders }, async session => {
-    await session.send('--txs', shortTxs, '--batch', batch);
+    await session.send('--txs', shortTxs, '--batch', session.batch);
     await session.drain();
     const short = await measure(session, shortTxs);
     const long = longSeconds

@@ -35,13 +35,15 @@ std::string account_params(const Address& account, std::string_view block) {
   return JsonWriter().begin_array().hex(account).text(block).end_array().take();
 }
 
-std::string call_params(const Web3Call& call) {
+std::string call_params(const Web3Call& call, std::string_view block = {}) {
   JsonWriter json(256 + 2 * call.input.size());
   json.begin_array().begin_object();
   if (call.from) json.key("from").hex(*call.from);
   if (call.to) json.key("to").hex(*call.to);
   if (!call.value.is_zero()) json.key("value").quantity(call.value);
-  return json.key("data").hex(call.input).end_object().end_array().take();
+  json.key("data").hex(call.input).end_object();
+  if (!block.empty()) json.text(block);
+  return json.end_array().take();
 }
 
 }  // namespace
@@ -66,7 +68,9 @@ Result<Bytes> Web3Client::code(const Address& contract) {
   return bytes_of(rpc_.call("eth_getCode", account_params(contract, "latest")));
 }
 
-Result<Bytes> Web3Client::call(const Web3Call& call) { return bytes_of(rpc_.call("eth_call", call_params(call))); }
+Result<Bytes> Web3Client::call(const Web3Call& call) {
+  return bytes_of(rpc_.call("eth_call", call_params(call, "latest")));
+}
 
 Result<std::uint64_t> Web3Client::estimate_gas(const Web3Call& call) {
   return quantity64_of(rpc_.call("eth_estimateGas", call_params(call)));
