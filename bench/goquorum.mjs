@@ -13,9 +13,9 @@ import { Session } from './session.mjs';
 const kChainId = 20200, kNodeCount = 4;
 const kForks = ['homestead', 'eip150', 'eip155', 'eip158', 'byzantium', 'constantinople', 'petersburg', 'istanbul', 'berlin'];
 const gasLimit = option('quorum-gas', 700_000_000), blockSeconds = option('quorum-block-seconds', 1);
-const kEnvironment = { PRIVATE_CONFIG: 'ignore', GOGC: String(option('quorum-gogc', 400)) };
+const kEnvironment = { PRIVATE_CONFIG: 'ignore', GOGC: String(option('quorum-gogc', 1000)) };
 const kOptions = `--networkid ${kChainId} --nodiscover --nat none --ipcdisable --syncmode full --verbosity 2 --cache 1024
-  --cache.noprefetch --miner.recommit 3s --miner.gasprice 0 --miner.gaslimit ${gasLimit} --miner.gastarget ${gasLimit}
+  --cache.noprefetch --miner.recommit 4s --miner.gasprice 0 --miner.gaslimit ${gasLimit} --miner.gastarget ${gasLimit}
   --txpool.globalslots 50000 --txpool.globalqueue 50000 --txpool.nolocals --http --http.addr 127.0.0.1 --http.api eth,net,miner
   ${option('quorum-options', '')}`;
 
@@ -34,7 +34,7 @@ function genesisFor(validators) {
 }
 
 export class GoQuorumSession extends Session {
-  batch = option('quorum-batch', 250);
+  batch = option('quorum-batch', 750);
   directory = mkdtempSync(join(tmpdir(), 'goquorum-'));
   /** @type {import('node:child_process').ChildProcess[]} */ children = [];
 
