@@ -4,12 +4,12 @@
 import { readFileSync } from 'node:fs';
 
 // Each of these is a module in workspaces/.
-export const workspaceNames = ['tools', 'operations', 'tikv', 'deployment', 'nodes', 'consortium', 'fabric'];
+export const workspaceNames = ['tools', 'operations', 'safeguards', 'tikv', 'deployment', 'nodes', 'consortium', 'fabric'];
 // The slowest come first. deployments.mjs describes groups, sites and access.
 export const archiveNames = ['chain', 'groups', 'sites', 'access', ...workspaceNames];
 
 // A release that omits its chain uses this earlier release's chain for its surface and to run alongside the current build.
-const kBorrowedChains = { '7fb3ef4': '5a6b911' };
+const kBorrowedChains = { '7fb3ef4': '5a6b911', '4796001': '5a6b911' };
 export const chainReleaseOf = release => kBorrowedChains[release] ?? release;
 
 // Returns whether omitted.txt excuses an archive, or with the name `surface` the file surface.txt.
