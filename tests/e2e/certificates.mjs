@@ -56,9 +56,10 @@ async function authorityIsReplaced(chain, load) {
     chain.run('certificate', 'renew', join(chain.dir, `node${i}`));
     await load.advance(2, 30_000);
   }
-  chain.run('client', 'renew', chain.dir, 'sdk');
   assert(lost() === before, 'a session ended though both authorities are trusted');
-  chain.run('certificate', 'distrust', chain.dir, old);
+  const distrusted = chain.run('certificate', 'distrust', chain.dir, old);
+  assert(/hanse client renew \S+ sdk/.test(distrusted), `the client with an old certificate is not named: ${distrusted}`);
+  chain.run('client', 'renew', chain.dir, 'sdk');
   await until('sessions under the old one are replaced', 20_000, () => lost() > before);
   await peers(chain, 3, 3, 3, 3);
   await load.advance(5, 30_000);

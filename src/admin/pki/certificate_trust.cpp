@@ -167,10 +167,24 @@ Result<std::set<Hash>> authorities_named(const std::string& name, const Nodes& n
   return found;
 }
 
+// Returns the directory's clients that have a certificate from one of these CAs.
+std::set<std::string> clients_certified_by(const std::set<std::string>& issuers, const std::string& folder) {
+  std::set<std::string> clients;
+  for (const fs::path bundle : client_bundles(folder))
+    if (const auto own = x509::parse_certificates(read_client_certificates(bundle.parent_path())))
+      for (const x509::Certificate& certificate : *own)
+        if (issuers.contains(certificate.issuer)) clients.insert(bundle.parent_path().filename());
+  return clients;
+}
+
 Result<void> plan_distrust(const TrustRequest& options, const Nodes& nodes, CertificateChange& change,
                            CertificateReport& report) {
   const auto meant = TRY(authorities_named(options.name, nodes, options.folder));
-  const auto is_meant = [&](const x509::Certificate& one) { return meant.contains(one.fingerprint); };
+  std::set<std::string> names;
+  const auto is_meant = [&](const x509::Certificate& one) {
+    if (meant.contains(one.fingerprint)) names.insert(one.name);
+    return meant.contains(one.fingerprint);
+  };
   const auto found = TRY(take_out_authorities(nodes, options.folder, is_meant, change));
   if (!found)
     return fail(Code::not_found, "no CA named {}; list the CAs with `hanse certificate show {}`", options.name,
@@ -181,6 +195,11 @@ Result<void> plan_distrust(const TrustRequest& options, const Nodes& nodes, Cert
   else
     report.done.push_back(
         fmt::format("{} is no longer trusted; connections that use its certificates will be closed", options.name));
+  for (const std::string& client : clients_certified_by(names, options.folder))
+    report.next.push_back(fmt::format(
+        "the client {0} has a certificate from this CA, and cannot connect until you run: hanse client renew "
+        "{1} {0}",
+        client, options.folder));
   report.next.push_back(
       fmt::format("ask the other organisations to run: hanse certificate distrust DIR {}", options.name));
   return {};

@@ -152,6 +152,10 @@ Result<CertificateReport> site_promote(const std::string& folder, bool has_votes
                   has_votes ? "" : ", and will vote again once the other sealers have committed more blocks"));
   if (!check_is_synced(process_at(folder, role_of_folder(folder))))
     report.next.push_back("the standby's files differ from the node's: hanse site sync " + site_of(folder));
+  report.next.push_back(fmt::format(
+      "BEFORE YOU START IT, repeat in its directory every revocation that it has not confirmed; it knows only these: "
+      "hanse revocation list {}",
+      folder));
   report.next.emplace_back(
       config.failover.port ? "start it before the other process, which will set its own databases aside and copy these"
                            : "make sure that the other process never starts again");

@@ -101,8 +101,9 @@ std::string step_after_restore(const node::NodeConfig& config, const node::Backe
             same->data_folder);
   }
   return fmt::format(
-      "This node has a standby. If neither process becomes primary after you start both: hanse site promote {} "
-      "--accept double-vote",
+      "This node has a standby. If the standby still has the ledger, do not promote this copy: see "
+      "docs/operate/runbooks/sites.md#lost-machine-of-a-pair. If both have lost it, and neither becomes primary after "
+      "you start both: hanse site promote {} --accept double-vote",
       config.folder);
 }
 

@@ -73,9 +73,26 @@ const noPrimary = {
     await fails(book, 1, net);
     await stop(net);
     assert.match((await book.step(3, { log: `${dir}/log` })).stdout, /primary in term/);
-    await book.step(4, { DIR: `${dir}/standby0` }, { extra: '--accept double-vote' });
+    assert.match((await book.step(4, { DIR: `${dir}/standby0` }, { extra: '--accept double-vote' })).stdout, /repeat .* every revocation/);
+    await book.step(5, { DIR: `${dir}/standby0` });
     await net.run(`hanse chain start ${dir}/standby0`);
     await start(net);
+    await book.check(names);
+    await makeNodePrimary(net);
+  },
+};
+
+// The standby has blocks that the backup lacks. Its directory is moved away while the node's is replaced.
+const lostMachine = {
+  section: 'runbooks/sites.md#lost-machine-of-a-pair',
+  async run(book, net) {
+    const { names, dir, backup } = net.victim;
+    await net.run(`rm -rf ${backup}; hanse backup ${dir} ${backup} --with-keys && hanse site switch ${dir}`);
+    await net.commit(net.victim);
+    await net.run(`hanse chain stop ${dir} && mv ${dir}/standby0 survivor && rm -r ${dir}`);
+    assert.match((await book.step(1, names)).stdout, /lost-machine-of-a-pair/);
+    await net.run(`rm -rf ${dir}/groups/*/data* ${dir}/standby0; mv survivor ${dir}/standby0`);
+    await book.step(4, names);
     await book.check(names);
     await makeNodePrimary(net);
   },
@@ -129,5 +146,5 @@ const tikvIsLowOnSpace = {
   },
 };
 
-export const kOfPairs = [serviceDown, noStandby, noPrimary, etcdFailure, stolenKeyAfter(/standby/, removeStandby, addStandby)];
+export const kOfPairs = [serviceDown, noStandby, noPrimary, etcdFailure, stolenKeyAfter(/standby/, removeStandby, addStandby), lostMachine];
 export const kOfTikv = [lostJournal, tikvIsLowOnSpace, stolenKeyAfter(/TiKV/, net => moveLedger(net, 'rocksdb'), net => moveLedger(net, 'tikv'))];
