@@ -103,7 +103,8 @@ test('a receipt file may not have duplicate or unknown members', () => {
 function mockNode(logs, call) {
   const matches = ({ fromBlock, toBlock, topics }) => log =>
     log.blockNumber >= Number(fromBlock) && log.blockNumber <= Number(toBlock) && topics.every((topic, i) => !topic || topic === log.topics[i]);
-  const request = async (_, [filter]) => {
+  const request = async (method, [filter]) => {
+    if (method === 'eth_capabilities') return { logs: { oldestBlock: '0x0' } };
     const found = logs.filter(matches(filter));
     if (found.length > 50 && filter.fromBlock !== filter.toBlock) throw new Error('too many results');
     return found;

@@ -225,6 +225,11 @@ export const run = () => withDev(({ url, web3 }) => withBrowser(async newTab => 
 
   await counterparty.hold(kHeld, { to: owner, settler: owner, deadline: 2n ** 64n - 1n });
   await press(page, 'Lock wallet');
+  await open(page, token, file);
+  await see(page, '16,081,537.95 EUR');
+  await go(page, `group0/address/${token}`);
+  await page.getByRole('button', { name: 'Lock wallet' }).waitFor({ state: 'detached' });
+  await go(page, 'group0/wallet'); // The next step needs the form, which only a locked wallet shows.
   await open(page, token, keyFile('wrong.json', ethers.hexlify(randomBytes(32))));
   await see(page, 'registered a different encryption key');
   await open(page, token, file);

@@ -2,7 +2,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
 // Random operations on a ConfidentialToken, with real proofs, compared with a plaintext model. The owners and the
-// auditor must decrypt the model's balances, and balances plus holds must equal the pool.
+// auditor must decrypt the model's balances, and balances plus holds must equal the pool. Owners and auditors replace
+// and lose their keys while holds are open. The last operations use a node that joined by snapshot.
 //   --operations 300   how many; the first ones are one of each kind
 //   --seed 1           selects the operations and amounts
 import assert from 'node:assert/strict';
@@ -72,12 +73,12 @@ class Connection {
   }
 }
 
-/** @typedef {{address: string, connection: Connection, wallet: any, hidden: bigint, open: bigint}} Holder */
+/** @typedef {{address: string, connection: Connection, keys: any[], wallet: any, hidden: bigint, open: bigint}} Holder */
 
 /** Runs each operation on the chain and in the model. `admin` has all roles and is the settler of every hold. */
 class Model {
   /** @type {Holder[]} */ holders = [];
-  /** @type {{id: bigint, from: Holder, to: Holder, amount: bigint}[]} */ holds = [];
+  /** @type {{id: bigint, from: Holder, to: Holder, amount: bigint, keys: Record<'from' | 'to' | 'auditor', any>}[]} */ holds = [];
   auditorKeys = [];
 
   /** @param {Connection} admin */
@@ -89,8 +90,8 @@ class Model {
   /** @param {(typeof accounts)[0]} signer */
   async addHolder(signer) {
     const connection = new Connection(this.admin.url, signer, this.admin.token);
-    const wallet = new client.Wallet(connection, signer.address, newKey(), new Map());
-    const holder = { address: wallet.account, connection, wallet, hidden: 0n, open: kFunds };
+    const keys = [newKey()], wallet = new client.Wallet(connection, signer.address, keys[0], new Map());
+    const holder = { address: wallet.account, connection, keys, wallet, hidden: 0n, open: kFunds };
     await this.admin.send('mint(address, uint256, string)', [holder.address, kFunds, '']);
     await wallet.register();
     await this.deposit(holder, kFunds / 2n);
@@ -129,16 +130,104 @@ class Model {
     const amount = partOf(from.hidden);
     const id = await from.wallet.hold(amount, { to: to.address, settler: this.admin.signer.address, deadline: kNever });
     from.hidden -= amount;
-    this.holds.push({ id, from, to, amount });
+    this.holds.push({ id, from, to, amount, keys: { from: from.keys[0], to: to.keys[0], auditor: this.auditorKeys.at(-1) } });
   }
 
-  /** @param {'release' | 'cancel'} verb @param {Holder} from @param {Holder} to */
+  /** @param {'release' | 'cancel'} verb @param {Holder} [from] @param {Holder} [to] For a new hold, if none is open. */
   async endHold(verb, from, to) {
     if (this.holds.length === 0) await this.hold(from, to);
     const held = oneOf(this.holds);
     await this.admin.send(`${verb}(uint256)`, [held.id]);
-    (verb === 'release' ? held.to : held.from).hidden += held.amount;
+    const side = verb === 'release' ? 'to' : 'from', owner = held[side], key = held.keys[side];
+    const isLost = !owner.keys.includes(key), isOld = key !== owner.keys[0];
+    const funds = { total: owner.hidden + (isLost ? 0n : held.amount), spendable: owner.hidden + (isOld ? 0n : held.amount), unreadable: Number(isLost) };
+    assert.deepEqual(await owner.wallet.funds(), funds);
+    owner.hidden += held.amount;
     this.holds = this.holds.filter(other => other !== held);
+    if (isLost) await this.recover(owner, owner);
+    else if (isOld) await owner.wallet.replaceKey();
+    else if (!this.auditorKeys.includes(held.keys.auditor)) await owner.wallet.withdraw(0n);
+  }
+
+  /** @param {Holder} holder @param {any[]} earlierKeys */
+  useNewKey(holder, earlierKeys) {
+    holder.keys = [newKey(), ...earlierKeys];
+    holder.wallet = new client.Wallet(holder.connection, holder.address, holder.keys[0], new Map(), earlierKeys);
+  }
+
+  /** A thief with the old encryption key reads nothing that arrives afterwards. @param {Holder} holder @param {Holder} other */
+  async replaceKey(holder, other) {
+    await this.hold(other, holder);
+    const thief = holder.wallet;
+    this.useNewKey(holder, holder.keys);
+    await holder.wallet.replaceKey();
+    await this.transfer(other, holder);
+    const [payment] = await (await client.TokenState.latest(this.admin)).latestPayments(1, holder.address);
+    assert.equal(thief.tryDecrypt(payment).amount, undefined);
+    await assert.rejects(thief.withdraw(0n), { code: 'wrong_key' });
+  }
+
+  /** The signing key alone cannot choose the key for future payments. @param {Holder} holder @param {Holder} other */
+  async loseKey(holder, other) {
+    await this.hold(holder, other);
+    await this.endHoldsWithoutAuditor();
+    this.useNewKey(holder, []);
+    await assert.rejects(holder.wallet.replaceKey(), /revert/);
+    await this.admin.send('approveKey(address, bytes32)', [holder.address, ethers.hexlify(holder.keys[0].publicKey)]);
+    await holder.wallet.replaceKey();
+    await assert.rejects(holder.wallet.balance(), { code: 'wrong_key' });
+    await this.recover(holder, holder);
+  }
+
+  /** A hold is lost if both a party's and the auditor's key are, so the model never loses the second one. */
+  async endHoldsWithoutAuditor() {
+    while (this.holds.some(held => !this.auditorKeys.includes(held.keys.auditor))) await this.endHold('cancel');
+  }
+
+  /** The new auditor reads what it can, and everything once the owners have refreshed. @param {Holder} from @param {Holder} to */
+  async loseAuditorKeys(from, to) {
+    while (this.holds.some(held => ['from', 'to'].some(side => !held[side].keys.includes(held.keys[side])))) await this.endHold('release');
+    await this.hold(from, to);
+    this.auditorKeys.length = 0;
+    await this.appointAuditor();
+    const audit = await this.auditor.audit(await client.TokenState.latest(this.admin));
+    assert.deepEqual([audit.isComplete, audit.total], [false, 0n]);
+    for (const holder of this.holders) await holder.wallet.withdraw(0n);
+    await this.check();
+  }
+
+  /** @param {Holder} holder @param {Holder} to */
+  async recover(holder, to) {
+    for (const { bucketIds, payload, zeroProof } of await this.auditor.proveRecovery(holder.address, to.address, 'lost')) {
+      const send = proof => this.admin.send('recover(address, address, uint64[], bytes, bytes, string)', [holder.address, to.address, bucketIds, payload, proof, 'lost']);
+      await assert.rejects(send(ethers.dataSlice(payload, ethers.dataLength(payload) - 96)), /does not match/);
+      await send(zeroProof);
+    }
+  }
+
+  /** The signing key is lost, so the hidden balance moves to another account. @param {Holder} holder @param {Holder} to */
+  async recoverElsewhere(holder, to) {
+    await this.admin.send('setFrozen(address, bool, string)', [holder.address, true, 'lost']);
+    await this.admin.send('sealFrozen(address)', [holder.address]);
+    await this.recover(holder, to);
+    to.hidden += holder.hidden;
+    holder.hidden = 0n;
+    await this.admin.send('setFrozen(address, bool, string)', [holder.address, false, '']);
+    await this.deposit(holder);
+  }
+
+  /** With more open holds than a wallet reads one by one. @param {import('./harness/chain.mjs').Chain} chain */
+  async moveToSnapshotNode(chain) {
+    const [from, to] = this.holders;
+    while (this.holds.length <= 16) await this.hold(from, to);
+    chain.run('node', 'add', chain.dir, '--snapshot');
+    chain.count++;
+    await chain.agree(60_000);
+    for (const connection of [this.admin, ...this.holders.map(holder => holder.connection)]) connection.url = chain.web3(1);
+    await this.transfer(from, to);
+    const state = await client.TokenState.latest(this.admin);
+    assert(await state.oldestBlock() > 1, 'the node has all blocks');
+    assert.equal((await state.latestPayments(10, to.address)).length, 1);
   }
 
   /** The pending transfer fails and is proven again. The hold keeps its epoch. @param {Holder} from @param {Holder} to */
@@ -184,14 +273,18 @@ class Model {
 
   async check() {
     const state = await client.TokenState.latest(this.admin), audit = await this.auditor.audit(state);
-    for (const [i, { address, wallet, hidden, open }] of this.holders.entries()) {
+    const amountsOf = (holds, isReadable = () => true) => new Map(holds.map(held => [held.id, isReadable(held) ? held.amount : undefined]));
+    for (const [i, { address, keys, wallet, hidden, open }] of this.holders.entries()) {
       assert.equal(await wallet.balance(state), hidden);
       assert.equal(audit.accounts[i].balance, hidden);
       assert.equal(await state.publicBalance(address), open);
+      const own = this.holds.filter(held => [held.from.address, held.to.address].includes(address));
+      assert.deepEqual(amountsOf(await wallet.holds(state)), amountsOf(own, held => keys.includes(held.keys[held.from.address === address ? 'from' : 'to'])));
     }
-    const amountsOf = holds => new Map(holds.map(({ id, amount }) => [id, amount]));
-    assert.deepEqual(amountsOf(audit.holds), amountsOf(this.holds));
-    assert.equal(audit.total, audit.pool);
+    const isAudited = held => this.auditorKeys.includes(held.keys.auditor);
+    assert.deepEqual(amountsOf(audit.holds), amountsOf(this.holds, isAudited));
+    assert.equal(audit.isComplete, this.holds.every(isAudited));
+    assert.equal(audit.total + client.sum(this.holds.filter(held => !isAudited(held)).map(held => held.amount)), audit.pool);
   }
 }
 
@@ -213,7 +306,7 @@ async function deploy(chain) {
   return model;
 }
 
-await accept(`${kOperations} confidential operations with seed ${kSeed} match the model`, { nodes: 1 }, async chain => {
+await accept(`${kOperations} confidential operations with seed ${kSeed} match the model`, { nodes: 1, room: 1 }, async chain => {
   chain.start();
   const model = await deploy(chain);
   /** @type {Record<string, (from: Holder, to: Holder) => Promise<void>>} */
@@ -228,10 +321,15 @@ await accept(`${kOperations} confidential operations with seed ${kSeed} match th
     seize: (from, to) => model.seize(from, to),
     flood: (from, to) => model.flood(from, to),
     withdraw: from => model.withdraw(from),
+    replaceKey: (from, to) => model.replaceKey(from, to),
+    loseKey: (from, to) => model.loseKey(from, to),
+    recover: (from, to) => model.recoverElsewhere(from, to),
+    loseAuditorKeys: (from, to) => model.loseAuditorKeys(from, to),
   };
   const kinds = Object.keys(operations), common = ['deposit', 'transfer', 'transfer', 'hold', 'release', 'cancel', 'withdraw'];
   const counts = Object.fromEntries(kinds.map(kind => [kind, 0]));
   for (let i = 0; i < kOperations; i++) {
+    if (i === Math.floor(0.8 * kOperations)) await model.moveToSnapshotNode(chain);
     const kind = kinds[i] ?? oneOf(below(5n) === 0n ? kinds : common), from = oneOf(model.holders);
     await operations[kind](from, oneOf(model.holders.filter(holder => holder !== from)));
     counts[kind]++;

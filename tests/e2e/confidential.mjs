@@ -2,11 +2,12 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
 // Confidential payments with the hanse command, from a token's first deposit to its audit.
-//   --stages standard,sm,wallet,leaks,feature,snapshot,pro,max,speed   --transfers 200: for the stage speed
+//   --stages standard,sm,wallet,keys,leaks,feature,snapshot,pro,max,speed   --transfers 200: for the stage speed
 import assert from 'node:assert/strict';
 import { appendFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { ConfidentialFixture, artifactOf } from './confidential/fixture.mjs';
+import { replaceAndLoseKeys } from './confidential/keys.mjs';
 import { searchForLeaks } from './confidential/leaks.mjs';
 import { expectFailure, liveWholeLife } from './confidential/life.mjs';
 import { recordTransfers, replayTransfers, timeUsualKeyFiles } from './confidential/speed.mjs';
@@ -55,6 +56,11 @@ const stages = {
     await wallet.auditOneBlock(cash);
     await wallet.withstandFalseKeys(cash, genesisOf(chain));
     await wallet.surviveInterruptions(ConfidentialFixture.deploy(chain, { group: 'group0' }));
+  }),
+
+  keys: () => onRunningChain('keys', { args: ['--group', 'group0', '--group', 'group1:sm'] }, chain => {
+    replaceAndLoseKeys(ConfidentialFixture.deploy(chain));
+    replaceAndLoseKeys(ConfidentialFixture.deploy(chain, { group: 'group1', isSm: true }));
   }),
 
   leaks: () => accept('confidential, leaks', { nodes: 1 }, (/** @type {Chain} */ chain) => {

@@ -20,9 +20,11 @@ contract ConfidentialToken is RegulatedToken {
     using EnumerableSet for EnumerableSet.UintSet;
     using ProofContext for OperationContext;
 
+    /// @dev The holds up to `lastOldHoldId` predate `key`. The open bucket is always encrypted for `key`.
     struct Account {
         bytes32 key;
         uint64 counter;
+        uint192 lastOldHoldId;
         EncryptedBalances.Balance balance;
     }
 
@@ -41,6 +43,7 @@ contract ConfidentialToken is RegulatedToken {
     uint256 private constant CREDIT_GAS = 800_000;
     uint256 private constant SPEND_GAS = 1_200_000;
     uint256 private constant SPENT_BUCKET_GAS = 80_000;
+    uint8 private constant READER_OWNER = 0;
     uint8 private constant READER_AUDITOR = 1;
 
     /// @notice The number of auditors appointed so far. Accounts can register once it is above 0.
@@ -49,9 +52,12 @@ contract ConfidentialToken is RegulatedToken {
     /// @notice The auditor's public key in each epoch.
     mapping(uint32 epoch => bytes32 key) public auditorKey;
 
+    /// @notice The key that each account may adopt without its current one, or zero.
+    mapping(address account => bytes32 key) public approvedKey;
+
     mapping(address account => Account) private _accounts;
     address[] private _registered;
-    uint256 private _lastHoldId;
+    uint192 private _lastHoldId;
     mapping(uint256 id => Hold) private _holds;
     EnumerableSet.UintSet private _holdIds;
 
@@ -64,6 +70,22 @@ contract ConfidentialToken is RegulatedToken {
     /// @param account The account.
     /// @param key The public key.
     event Registered(address indexed account, bytes32 key);
+
+    /// @notice Compliance allowed an account to adopt a key without its current one.
+    /// @param account The account.
+    /// @param key The public key, or zero if the approval was withdrawn.
+    event KeyApproved(address indexed account, bytes32 key);
+
+    /// @notice An account replaced its encryption key.
+    /// @param account The account.
+    /// @param key The new public key.
+    event KeyReplaced(address indexed account, bytes32 key);
+
+    /// @notice The auditor encrypted buckets again. If their owner changed, a `ConfidentialTransfer` precedes this.
+    /// @param account The former owner.
+    /// @param to The new owner, which can be the same account.
+    /// @param reason The reason.
+    event Recovered(address indexed account, address indexed to, string reason);
 
     /// @notice Public tokens became encrypted.
     /// @param account The owner.
@@ -112,6 +134,8 @@ contract ConfidentialToken is RegulatedToken {
     error NotRegistered(address account);
     /// @notice The account already has an encryption key.
     error AlreadyRegistered(address account);
+    /// @notice Without a proof for the current key, compliance must first approve the new one.
+    error KeyNotApproved(bytes32 key);
     /// @notice The deposit would raise the pool to 2^64 or more.
     error PoolFull(uint256 available);
     /// @notice The settler is the zero address.
@@ -150,22 +174,63 @@ contract ConfidentialToken is RegulatedToken {
     function setAuditor(bytes32 key, bytes memory proof) external onlyRole(DEFAULT_ADMIN_ROLE) {
         OperationContext memory context = ProofContext.create(Operation.SetAuditor, address(0));
         context.epoch = ++auditorEpoch;
-        _verifyKey(key, context, proof);
+        _verifyKey(key, context.encode(), proof);
         auditorKey[context.epoch] = key;
         emit AuditorSet(context.epoch, key);
     }
 
-    /// @notice Sets the caller's encryption key permanently. The caller must be active.
+    /// @notice Sets the caller's first encryption key. The caller must be active.
     /// @param key The public key.
     /// @param proof A proof of possession of the key.
     function register(bytes32 key, bytes memory proof) external whenNotPaused {
         if (auditorEpoch == 0) revert AuditorRequired();
         _requireActive(msg.sender);
         if (_accounts[msg.sender].key != 0) revert AlreadyRegistered(msg.sender);
-        _verifyKey(key, ProofContext.create(Operation.Register, msg.sender), proof);
+        _verifyKey(key, ProofContext.create(Operation.Register, msg.sender).encode(), proof);
         _accounts[msg.sender].key = key;
         _registered.push(msg.sender);
         emit Registered(msg.sender, key);
+    }
+
+    /// @notice Allows an account that has lost its encryption key to adopt another. Only compliance can call this.
+    /// @param account The account.
+    /// @param key The new public key, or zero to withdraw the approval.
+    function approveKey(address account, bytes32 key) external onlyRole(COMPLIANCE_ROLE) {
+        approvedKey[account] = key;
+        emit KeyApproved(account, key);
+    }
+
+    /// @notice Replaces the caller's encryption key. Pending payments from and to the caller must be proven again.
+    /// Existing buckets and holds stay encrypted for the old key: see `reencrypt` and `recover`.
+    /// @param key The new public key.
+    /// @param proof A proof of possession of the new key.
+    /// @param oldKeyProof A proof of possession of the current key. It can be empty if the new key is approved.
+    function replaceKey(bytes32 key, bytes memory proof, bytes memory oldKeyProof) external whenNotPaused {
+        Account storage account = _activeAccount(msg.sender);
+        OperationContext memory context = ProofContext.create(Operation.ReplaceKey, msg.sender);
+        context.counter = account.counter++;
+        bytes memory boundToKey = bytes.concat(context.encode(), key);
+        _verifyKey(key, boundToKey, proof);
+        if (oldKeyProof.length != 0) _verifyKey(account.key, boundToKey, oldKeyProof);
+        else if (approvedKey[msg.sender] != key) revert KeyNotApproved(key);
+        delete approvedKey[msg.sender];
+        account.key = key;
+        account.lastOldHoldId = _lastHoldId;
+        account.balance.seal();
+        emit KeyReplaced(msg.sender, key);
+    }
+
+    /// @notice Replaces buckets that are encrypted for an earlier key of the caller with one for its current key.
+    /// @param oldKey The earlier public key.
+    /// @param bucketIds From 1 to 16 of the caller's closed buckets.
+    /// @param payload The payload of a transfer of their whole sum, from the earlier key to the current one.
+    /// @param zeroProof The proof that this transfer leaves nothing.
+    function reencrypt(bytes32 oldKey, uint64[] memory bucketIds, bytes memory payload, bytes memory zeroProof)
+        external
+    {
+        OperationContext memory context = _spendContext(Operation.Reencrypt, bucketIds);
+        context.counterparty = msg.sender;
+        _moveBuckets(context, oldKey, _activeAccount(msg.sender).balance.concatenate(bucketIds), payload, zeroProof);
     }
 
     /// @notice Moves tokens from the caller's public balance to its open bucket.
@@ -196,7 +261,9 @@ contract ConfidentialToken is RegulatedToken {
         OperationContext memory context = _spendContext(Operation.Transfer, bucketIds);
         context.counterparty = to;
         context.ref = ref;
-        _pay(msg.sender, to, context.epoch, _debit(context, payload), ref);
+        bytes memory amount = _debit(context, payload);
+        _accounts[to].balance.credit(context.epoch, _bucketOf(amount, true));
+        emit ConfidentialTransfer(msg.sender, to, context.epoch, amount, ref);
     }
 
     /// @notice Moves tokens from the caller's encrypted balance to its public balance.
@@ -251,19 +318,22 @@ contract ConfidentialToken is RegulatedToken {
         _requireNotFrozen(msg.sender);
         _requireActive(ended.from);
         _requireActive(ended.to);
-        _pay(ended.from, ended.to, ended.epoch, ended.amount, ended.ref);
+        _creditHold(id, ended.to, ended.epoch, _bucketOf(ended.amount, true));
+        emit ConfidentialTransfer(ended.from, ended.to, ended.epoch, ended.amount, ended.ref);
         emit HoldReleased(id);
     }
 
-    /// @notice Returns a hold to its sender, even during a pause or if the sender is not active. The settler can call
-    /// this at any time, anyone after the deadline, and compliance while the sender is frozen.
+    /// @notice Returns a hold to its sender, even during a pause or if the sender is not active. Anyone can call this
+    /// after the deadline. Before it, an unfrozen settler can, and so can compliance while the sender is frozen.
     /// @param id The hold.
     function cancel(uint256 id) external {
         Hold memory ended = _endHold(id);
-        bool isAllowed = msg.sender == ended.settler || Clock.nowSeconds() > ended.deadline
-            || (isFrozen[ended.from] && hasRole(COMPLIANCE_ROLE, msg.sender));
-        if (!isAllowed) revert NotSettler(msg.sender);
-        _accounts[ended.from].balance.credit(ended.epoch, _bucketOf(ended.amount, false));
+        if (Clock.nowSeconds() <= ended.deadline) {
+            bool isOfficer = isFrozen[ended.from] && hasRole(COMPLIANCE_ROLE, msg.sender);
+            if (msg.sender != ended.settler && !isOfficer) revert NotSettler(msg.sender);
+            _requireNotFrozen(msg.sender);
+        }
+        _creditHold(id, ended.from, ended.epoch, _bucketOf(ended.amount, false));
         emit HoldCancelled(id);
     }
 
@@ -300,6 +370,35 @@ contract ConfidentialToken is RegulatedToken {
         emit Seized(account, to, amount, reason);
     }
 
+    /// @notice Encrypts whole buckets for an account's current key, without revealing their sum, even during a pause.
+    /// Only compliance can call this.
+    /// @param account The owner. It must be frozen, unless it is also the recipient.
+    /// @param to An admitted, registered account.
+    /// @param bucketIds From 1 to 16 closed buckets of one epoch.
+    /// @param payload The payload of a transfer of their whole sum, in which that epoch's auditor acts as the sender.
+    /// @param zeroProof The proof that this transfer leaves nothing.
+    /// @param reason The reason, which must not be empty.
+    function recover(
+        address account,
+        address to,
+        uint64[] memory bucketIds,
+        bytes memory payload,
+        bytes memory zeroProof,
+        string memory reason
+    ) external onlyRole(COMPLIANCE_ROLE) {
+        if (to != account && !isFrozen[account]) revert NotFrozen(account);
+        _requireAdmitted(to);
+        _checkReason(reason);
+        OperationContext memory context = ProofContext.create(Operation.Recover, account);
+        context.counterparty = to;
+        context.epoch = auditorEpoch;
+        context.ref = reason;
+        context.bucketIds = bucketIds;
+        _moveAsAuditor(context, payload, zeroProof);
+        if (to != account) emit ConfidentialTransfer(account, to, context.epoch, _amountIn(payload), reason);
+        emit Recovered(account, to, reason);
+    }
+
     /// @notice Returns the value that binds proofs to this chain, group and token.
     /// @return The domain.
     function domain() external view returns (bytes32) {
@@ -309,7 +408,7 @@ contract ConfidentialToken is RegulatedToken {
     /// @notice Returns an account's key and state.
     /// @param account The account.
     /// @return key The public key, or zero if the account is not registered.
-    /// @return counter The number of its own transfers, holds and withdrawals.
+    /// @return counter The number of its own transfers, holds, withdrawals and replacements of its key.
     /// @return bucketCount The number of its buckets, including an open one.
     function accountOf(address account) external view returns (bytes32 key, uint64 counter, uint256 bucketCount) {
         Account storage stored = _accounts[account];
@@ -385,7 +484,35 @@ contract ConfidentialToken is RegulatedToken {
         (bytes memory remainder,,) = BuiltIn.CONFIDENTIAL
             .verifyTransfer(sender.key, recipientKey, auditorKey[context.epoch], buckets, context.encode(), payload);
         _replaceBuckets(sender, context.bucketIds, remainder);
-        return abi.encode(abi.decode(payload, (bytes32[16])));
+        return _amountIn(payload);
+    }
+
+    function _moveAsAuditor(OperationContext memory context, bytes memory payload, bytes memory zeroProof) private {
+        EncryptedBalances.Balance storage balance = _accounts[context.account].balance;
+        bytes memory buckets = balance.concatenate(context.bucketIds);
+        EncryptedBalances.swapReaders(buckets);
+        _moveBuckets(context, auditorKey[balance.buckets[context.bucketIds[0]].epoch], buckets, payload, zeroProof);
+    }
+
+    // Turns buckets that `key` reads into one closed bucket of the counterparty. The remainder is not stored, so it
+    // must be proven to be zero, or the balances would no longer add up to the pool.
+    function _moveBuckets(
+        OperationContext memory context,
+        bytes32 key,
+        bytes memory buckets,
+        bytes memory payload,
+        bytes memory zeroProof
+    ) private {
+        Account storage recipient = _accounts[context.counterparty];
+        if (recipient.key == 0) revert NotRegistered(context.counterparty);
+        bytes memory encoded = context.encode();
+        // slither-disable-next-line unused-return
+        (bytes memory remainder, bytes memory credit,) =
+            BuiltIn.CONFIDENTIAL.verifyTransfer(key, recipient.key, auditorKey[auditorEpoch], buckets, encoded, payload);
+        assert(BuiltIn.CONFIDENTIAL.verifyDisclosure(key, READER_OWNER, remainder, 0, encoded, zeroProof));
+        _reserveGas(SPEND_GAS + SPENT_BUCKET_GAS * context.bucketIds.length);
+        _accounts[context.account].balance.remove(context.bucketIds);
+        recipient.balance.insert(auditorEpoch, credit);
     }
 
     function _replaceBuckets(Account storage account, uint64[] memory bucketIds, bytes memory remainder) private {
@@ -410,9 +537,11 @@ contract ConfidentialToken is RegulatedToken {
         balance.remove(ids);
     }
 
-    function _pay(address from, address to, uint32 epoch, bytes memory amount, string memory ref) private {
-        _accounts[to].balance.credit(epoch, _bucketOf(amount, true));
-        emit ConfidentialTransfer(from, to, epoch, amount, ref);
+    // A sum of amounts for different keys would be unreadable, so a hold for an earlier key gets its own bucket.
+    function _creditHold(uint256 id, address owner, uint32 epoch, bytes memory bucket) private {
+        Account storage account = _accounts[owner];
+        if (id <= account.lastOldHoldId) account.balance.insert(epoch, bucket);
+        else account.balance.credit(epoch, bucket);
     }
 
     function _storeHold(OperationContext memory context, bytes memory amount) private returns (uint256 id) {
@@ -437,8 +566,8 @@ contract ConfidentialToken is RegulatedToken {
         if (gasleft() < required) revert GasReserveTooLow(required);
     }
 
-    function _verifyKey(bytes32 key, OperationContext memory context, bytes memory proof) private view {
-        assert(BuiltIn.CONFIDENTIAL.verifyKey(key, context.encode(), proof));
+    function _verifyKey(bytes32 key, bytes memory context, bytes memory proof) private view {
+        assert(BuiltIn.CONFIDENTIAL.verifyKey(key, context, proof));
     }
 
     function _activeAccount(address owner) private view returns (Account storage account) {
@@ -462,6 +591,10 @@ contract ConfidentialToken is RegulatedToken {
         context.counter = _accounts[msg.sender].counter;
         context.epoch = auditorEpoch;
         context.bucketIds = bucketIds;
+    }
+
+    function _amountIn(bytes memory payload) private pure returns (bytes memory) {
+        return abi.encode(abi.decode(payload, (bytes32[16])));
     }
 
     // Each chunk of an encrypted amount is a commitment, then the handles of the sender, the recipient and the auditor.

@@ -103,4 +103,18 @@ library EncryptedBalances {
             data = bytes.concat(data, bucket.data);
         }
     }
+
+    /// @notice Exchanges the two handles of each chunk in place, so that the auditor can prove what an owner can.
+    /// @param data Concatenated buckets.
+    function swapReaders(bytes memory data) internal pure {
+        for (uint256 chunk = 0; chunk < data.length; chunk += 96) {
+            // slither-disable-next-line assembly
+            assembly ("memory-safe") {
+                let handles := add(add(data, 64), chunk)
+                let first := mload(handles)
+                mstore(handles, mload(add(handles, 32)))
+                mstore(add(handles, 32), first)
+            }
+        }
+    }
 }

@@ -2,6 +2,7 @@
 // Copyright the Hanse authors
 pragma solidity ^0.8.27;
 
+/// @dev Only clients use `Receipt`.
 enum Operation {
     None,
     Register,
@@ -9,7 +10,11 @@ enum Operation {
     Transfer,
     Hold,
     Withdraw,
-    Seize
+    Seize,
+    Receipt,
+    ReplaceKey,
+    Reencrypt,
+    Recover
 }
 
 /// @dev The fields that do not apply to an operation are zero or empty.

@@ -35,7 +35,7 @@ contract RegulatedToken is ERC20, AccessControl, Pausable {
 
     uint8 private immutable _decimals;
 
-    /// @notice Whether an account is frozen. A frozen account cannot send, receive or spend an allowance.
+    /// @notice Whether an account is frozen. A frozen account cannot send, receive, spend an allowance or use a role.
     mapping(address account => bool) public isFrozen;
 
     /// @notice Whether a payer has paid an ID with `transferOnce` or `transferOnceBatch`, to any recipient.
@@ -66,6 +66,8 @@ contract RegulatedToken is ERC20, AccessControl, Pausable {
     error NotAdmitted(address account);
     /// @notice The account is frozen.
     error AccountFrozen(address account);
+    /// @notice An administrator cannot be frozen. Revoke its role first.
+    error CannotFreezeAdmin(address account);
     /// @notice The reference, payment ID or reason has more than 140 bytes.
     error TextTooLong(uint256 length);
     /// @notice The reason is empty.
@@ -160,11 +162,12 @@ contract RegulatedToken is ERC20, AccessControl, Pausable {
     }
 
     /// @notice Freezes or unfreezes an account. Only compliance can call this.
-    /// @param account The account.
+    /// @param account The account. To be frozen, it must not be an administrator, who could then not dismiss the caller.
     /// @param frozen True to freeze it.
     /// @param reason The reason, which can be empty.
     function setFrozen(address account, bool frozen, string memory reason) external onlyRole(COMPLIANCE_ROLE) {
         _checkLength(reason);
+        if (frozen && hasRole(DEFAULT_ADMIN_ROLE, account)) revert CannotFreezeAdmin(account);
         isFrozen[account] = frozen;
         emit FrozenSet(account, frozen, reason);
     }
@@ -199,6 +202,11 @@ contract RegulatedToken is ERC20, AccessControl, Pausable {
     /// @return The value given to the constructor.
     function decimals() public view override returns (uint8) {
         return _decimals;
+    }
+
+    function _checkRole(bytes32 role, address account) internal view virtual override {
+        super._checkRole(role, account);
+        _requireNotFrozen(account);
     }
 
     function _update(address from, address to, uint256 amount) internal virtual override whenNotPaused {

@@ -61,6 +61,29 @@ contract RegulatedTokenTest is Test {
         }
     }
 
+    function test_AFrozenAccountCanUseNoRole() public {
+        token.grantRole(token.COMPLIANCE_ROLE(), ISSUER);
+        send(OFFICER, abi.encodeCall(token.setFrozen, (ISSUER, true, "stolen")));
+        token.grantRole(token.DEFAULT_ADMIN_ROLE(), ISSUER);
+        bytes[8] memory calls = [
+            abi.encodeCall(token.mint, (ALICE, 1, "")),
+            abi.encodeCall(token.redeem, (ALICE, 1, "")),
+            abi.encodeCall(token.setFrozen, (ISSUER, false, "")),
+            abi.encodeCall(token.pause, ()),
+            abi.encodeCall(token.unpause, ()),
+            abi.encodeCall(token.forceTransfer, (ALICE, BOB, 1, "order")),
+            abi.encodeCall(token.grantRole, (token.ISSUER_ROLE(), BOB)),
+            abi.encodeCall(token.revokeRole, (token.COMPLIANCE_ROLE(), OFFICER))
+        ];
+        for (uint256 i = 0; i < calls.length; i++) {
+            rejects(ISSUER, calls[i], Token.AccountFrozen.selector);
+        }
+    }
+
+    function test_ComplianceCannotFreezeTheAdministrator() public {
+        rejects(OFFICER, abi.encodeCall(token.setFrozen, (address(this), true, "")), Token.CannotFreezeAdmin.selector);
+    }
+
     function test_AReferenceFollowsItsTransfer() public {
         expectPayment(address(0), BOB);
         send(ISSUER, abi.encodeCall(token.mint, (BOB, 5, "INV-1")));

@@ -2,17 +2,12 @@
 // Copyright the Hanse authors
 #include "cli/confidential/confidential_actions.hpp"
 
-#include "base/hex.hpp"
-#include "base/text_table.hpp"
-#include "base/utc_time.hpp"
-#include "cli/shell/commands.hpp"
-#include "client/confidential/auditor.hpp"
+#include "cli/confidential/confidential_fields.hpp"
 #include "client/confidential/key_file.hpp"
 #include "client/confidential/receipt.hpp"
 #include "client/confidential/wallet.hpp"
 #include "client/key_tools/secret_input.hpp"
 #include "client/requests/abi_text.hpp"
-#include "codec/json_writer.hpp"
 #include "node/proof/proof_file.hpp"
 #include "os/files.hpp"
 
@@ -22,71 +17,31 @@ namespace {
 using wallet::Token;
 using wallet::Wallet;
 
-// Writes the same fields as rows of text and as members of a JSON object.
-struct Fields {
-  Fields() { json.begin_object(); }
-
-  Fields& text(const char* name, const std::string& value) {
-    json.key(name).text(value);
-    if (!value.empty()) rows.push_back({name, value});
-    return *this;
-  }
-  Fields& number(const char* name, std::uint64_t value) {
-    json.key(name).number(value);
-    rows.push_back({name, std::to_string(value)});
-    return *this;
-  }
-  Fields& amount(const char* name, const Token& token, const U256& value) {
-    json.key(name).text(shell::format_amount(value, token.currency().decimals));
-    json.key(std::string_view(name) == "amount" ? "base_units" : fmt::format("{}_base_units", name));
-    json.text(value.to_decimal());
-    rows.push_back({name, token.format_amount(value)});
-    return *this;
-  }
-  Fields& block(BlockNumber value) {
-    json.key("block_number").number(value);
-    rows.push_back({"block", std::to_string(value)});
-    return *this;
-  }
-  Fields& outcome(const client::Outcome& sent) {
-    if (sent.is_repeat) print_notice(kRepeatNotice);
-    return text("transaction", sent.transaction_hash).block(sent.block_number);
-  }
-  Answer take() { return {format_table(rows), json.end_object().take()}; }
-
-  std::vector<TextRow> rows;
-  JsonWriter json;
-};
+constexpr const char* kLacksEarlierKey = "some amounts are encrypted for another key of the account; add it with --key";
 
 Result<Answer> render_sent(const Result<client::Outcome>& sent) {
   return render_with([](const client::Outcome& outcome) { return Fields().outcome(outcome).take(); }, sent);
 }
 
-Result<std::vector<confidential::SecretKey>> load_keys(const Options& options) {
-  const auto& passwords = options.password_files;
-  if (passwords.size() > 1 && passwords.size() != options.key_files.size())
-    return fail(Code::bad_request, "specify one --password-file for all keys, or one for each --key");
-  std::vector<confidential::SecretKey> keys;
-  for (const std::string& file : options.key_files) {
-    if (passwords.empty() && options.key_files.size() > 1) print_notice("reading " + file);
-    const std::string password_file = passwords.empty() ? "" : passwords[keys.size() % passwords.size()];
-    keys.push_back(TRY(wallet::load_key(file, password_file)));
-  }
-  return keys;
-}
-
-Result<confidential::SecretKey> load_only_key(const Options& options) {
-  if (options.key_files.size() != 1) return fail(Code::bad_request, "this command takes one --key");
-  auto keys = TRY(load_keys(options));
-  return std::move(keys.front());
-}
-
 // A password prompt may take a long time, so the token is read at the block that is the latest afterwards.
 Result<Wallet> open_wallet(Token& token, const Options& options) {
   const Address account = TRY(token.resolve(options.connection.profile.from));
-  auto key = TRY(load_only_key(options));
+  auto keys = TRY(load_keys(options));
   TRY(token.pin_latest_block());
-  return Wallet(token, account, key, print_notice);
+  if (keys.size() > 1) {
+    const auto current = std::ranges::find(keys, TRY(token.read_key(account)), &confidential::SecretKey::public_key);
+    if (current != keys.end()) std::iter_swap(keys.begin(), current);
+  }
+  return Wallet(token, account, std::move(keys), print_notice);
+}
+
+// Adds the balance, and returns why it is incomplete, or nothing.
+std::string add_balance(Fields& fields, const Token& token, const wallet::AccountState& state) {
+  const std::size_t unreadable_count = wallet::count_unreadable(state.buckets);
+  fields.amount("amount", token, wallet::sum_of(state.buckets)).number("buckets", state.buckets.size());
+  if (unreadable_count == 0) return "";
+  fields.number("unreadable", unreadable_count);
+  return fmt::format("{}. If it is lost, ask the auditor to run `hanse confidential recover`", kLacksEarlierKey);
 }
 
 Result<std::uint64_t> read_amount(const Token& token, const std::string& typed) {
@@ -110,12 +65,6 @@ Result<wallet::Payment> read_payment(const Token& token, const Options& options,
   return payment;
 }
 
-// A hold's creator can choose any deadline.
-std::string describe_deadline(std::uint64_t time_s) {
-  constexpr std::uint64_t kYear10000 = 253'402'300'800;
-  return time_s < kYear10000 ? utc_text(static_cast<std::int64_t>(time_s) * 1000) : "never";
-}
-
 Answer render_payment(const wallet::ProvenPayment& payment) {
   const wallet::PaymentReceipt& receipt = payment.receipt;
   const proof::Proven& proven = payment.inclusion.proven;
@@ -127,30 +76,26 @@ Answer render_payment(const wallet::ProvenPayment& payment) {
   return fields.text("group", proven.config.group_id).text("fingerprint", payment.inclusion.fingerprint).take();
 }
 
-// Prints the calls if the run is dry, and otherwise sends them in order.
-Result<Answer> send_calls(Token& token, const Options& options, std::span<const Bytes> calls, Fields fields) {
-  fields.json.key(options.is_dry_run ? "calls" : "transactions").begin_array();
-  for (const Bytes& call : calls) {
-    std::string value = to_hex0x(call);
-    if (!options.is_dry_run) {
-      const auto sent = token.send(call);
-      if (!sent && &call != calls.data())
-        return fail(sent.error(), "{}; earlier transactions of this command were committed", sent.error().text);
-      value = TRY(sent).transaction_hash;
-    }
-    fields.json.text(value);
-    fields.rows.push_back({options.is_dry_run ? "call data" : "transaction", value});
-  }
-  fields.json.end_array();
-  return fields.take();
-}
-
-Result<void> require_sender(const Options& options) {
-  if (options.is_dry_run || !options.connection.profile.from.empty()) return {};
-  return fail(Code::bad_request, "specify --from, or use --dry-run to print the call data for someone else to send");
-}
-
 }  // namespace
+
+Result<std::vector<confidential::SecretKey>> load_keys(const Options& options) {
+  const auto& passwords = options.password_files;
+  if (passwords.size() > 1 && passwords.size() != options.key_files.size())
+    return fail(Code::bad_request, "specify one --password-file for all keys, or one for each --key");
+  std::vector<confidential::SecretKey> keys;
+  for (const std::string& file : options.key_files) {
+    if (passwords.empty() && options.key_files.size() > 1) print_notice("reading " + file);
+    const std::string password_file = passwords.empty() ? "" : passwords[keys.size() % passwords.size()];
+    keys.push_back(TRY(wallet::load_key(file, password_file)));
+  }
+  return keys;
+}
+
+Result<confidential::SecretKey> load_only_key(const Options& options) {
+  if (options.key_files.size() != 1) return fail(Code::bad_request, "this command takes one --key");
+  auto keys = TRY(load_keys(options));
+  return std::move(keys.front());
+}
 
 Result<Answer> new_key(const Options& options) {
   const std::string password_file = options.password_files.empty() ? "" : options.password_files.front();
@@ -161,6 +106,21 @@ Result<Answer> new_key(const Options& options) {
 Result<Answer> register_key(const Options& options) {
   Token token = TRY(Token::open(options.connection));
   return render_sent(TRY(open_wallet(token, options)).register_key());
+}
+
+Result<Answer> replace_key(const Options& options) {
+  Options with_new_key = options;
+  with_new_key.key_files.insert(with_new_key.key_files.begin(), options.file);
+  Token token = TRY(Token::open(options.connection));
+  const Address account = TRY(token.resolve(options.connection.profile.from));
+  Wallet owner(token, account, TRY(load_keys(with_new_key)), print_notice);
+  TRY(owner.replace_key(options.acknowledges));
+  TRY(token.pin_latest_block());
+  const wallet::AccountState state = TRY(owner.read_account());
+  Fields fields;
+  fields.text("account", to_hex0x(account)).text("key", to_hex0x(state.key));
+  const std::string gap = add_balance(fields, token, state);
+  return fields.take_unless_incomplete(gap);
 }
 
 Result<Answer> deposit(const Options& options) {
@@ -176,8 +136,9 @@ Result<Answer> show_balance(const Options& options) {
   const wallet::AccountState state = TRY(owner.read_account());
   const auto pending = TRY(owner.read_pending());
   Fields fields;
-  fields.text("account", to_hex0x(owner.account())).amount("amount", token, wallet::sum_of(state.buckets));
-  fields.number("buckets", state.buckets.size()).block(token.block());
+  const std::string gap = add_balance(fields.text("account", to_hex0x(owner.account())), token, state);
+  fields.amount("public", token, TRY(token.read_word("balanceOf(address)", {wallet::word_of(owner.account())})));
+  fields.block(token.block());
   fields.json.key("symbol").text(token.currency().symbol).key("interrupted").begin_array();
   for (const wallet::PendingSpend& spend : pending) {
     constexpr const char* kStatusNames[] = {"waiting", "executed", "unknown"};
@@ -189,25 +150,51 @@ Result<Answer> show_balance(const Options& options) {
     fields.rows.push_back({"note", wallet::describe(spend, status)});
   }
   fields.json.end_array();
-  return fields.take();
+  return fields.take_unless_incomplete(gap);
+}
+
+Result<Answer> show_payments(const Options& options) {
+  Token token = TRY(Token::open(options.connection));
+  const wallet::PaymentHistory history = TRY(TRY(open_wallet(token, options)).read_payments(options.first_block));
+  std::vector<TextRow> rows{{"BLOCK", "TRANSACTION", "FROM", "TO", "AMOUNT", "REFERENCE"}};
+  std::string gap;
+  Fields fields;
+  fields.number("first_block", static_cast<std::uint64_t>(history.first_block)).block(token.block());
+  fields.json.key("payments").begin_array();
+  for (const auto& [block, log_index, transaction, event, amount] : history.payments) {
+    Fields payment;
+    payment.block(block).number("log_index", log_index).text("transaction", to_hex0x(transaction));
+    payment.text("from", to_hex0x(event.from)).text("to", to_hex0x(event.to)).decrypted(token, amount);
+    fields.json.raw(payment.text("reference", event.reference).take().json);
+    rows.push_back({std::to_string(block), to_hex0x(transaction), to_hex0x(event.from), to_hex0x(event.to),
+                    amount ? token.format_amount(*amount) : "unreadable", event.reference});
+    if (!amount) gap = kLacksEarlierKey;
+  }
+  fields.json.end_array();
+  if (history.lacks_blocks)
+    gap += fmt::format("{}this node has no blocks before {}; use another node, or pass --from-block",
+                       gap.empty() ? "" : ". Also, ", history.first_block);
+  Answer answer = fields.take_unless_incomplete(gap);
+  answer.text = history.payments.empty() ? "no payments" : format_table(rows);
+  return answer;
 }
 
 Result<Answer> show_holds(const Options& options) {
   Token token = TRY(Token::open(options.connection));
   const auto holds = TRY(TRY(open_wallet(token, options)).read_holds(options.hold_id));
-  std::string text;
-  JsonWriter json;
-  json.begin_object().key("holds").begin_array();
+  std::string text, gap;
+  Fields fields;
+  fields.json.key("holds").begin_array();
   for (const wallet::StoredHold& hold : holds) {
-    Fields fields;
-    fields.number("hold", hold.id).text("from", to_hex0x(hold.from)).text("to", to_hex0x(hold.to));
-    fields.amount("amount", token, hold.amount).text("settler", to_hex0x(hold.settler));
-    const Answer one =
-        fields.text("deadline", describe_deadline(hold.deadline_s)).text("reference", hold.reference).take();
+    const Answer one = render_hold(token, hold);
     text += (text.empty() ? "" : "\n") + one.text;
-    json.raw(one.json);
+    fields.json.raw(one.json);
+    if (!hold.amount) gap = kLacksEarlierKey;
   }
-  return Answer{holds.empty() ? "no holds" : text, json.end_array().end_object().take()};
+  fields.json.end_array();
+  Answer answer = fields.take_unless_incomplete(gap);
+  answer.text = holds.empty() ? "no holds" : text;
+  return answer;
 }
 
 // It prints by itself, because the wallet must not forget the payment before the user has seen its outcome.
@@ -253,53 +240,6 @@ Result<Answer> verify_receipt(const Options& options) {
   const std::string saved = TRY(read_whole_file(options.file, proof::kFileBytesMax));
   const wallet::PaymentReceipt receipt = TRY(wallet::parse_receipt(saved));
   return render_with(render_payment, wallet::verify_receipt(receipt, token, options.trust));
-}
-
-Result<Answer> set_auditor(const Options& options) {
-  TRY(require_sender(options));
-  const auto key = TRY(load_only_key(options));
-  Token token = TRY(Token::open(options.connection));
-  if (!options.is_dry_run) TRY(wallet::check_keys_differ(key, TRY(token.load_signer())));
-  const Bytes call = TRY(wallet::prepare_set_auditor(token, key));
-  return send_calls(token, options, {&call, 1}, Fields().text("key", to_hex0x(key.public_key())));
-}
-
-Result<Answer> seize(const Options& options) {
-  TRY(require_sender(options));
-  const auto keys = TRY(load_keys(options));
-  Token token = TRY(Token::open(options.connection));
-  if (!options.is_dry_run) TRY(wallet::check_may_seize(token));
-  const Address account = TRY(token.resolve(options.account));
-  const Address to = TRY(token.resolve(options.to));
-  const wallet::Seizure seizure = TRY(wallet::prepare_seizure(token, keys, account, to, options.reference));
-  return send_calls(token, options, seizure.calls, Fields().amount("amount", token, seizure.amount));
-}
-
-Result<Answer> audit(const Options& options) {
-  const auto keys = TRY(load_keys(options));
-  Token token = TRY(Token::open(options.connection));
-  const wallet::Audit result = TRY(wallet::audit_token(token, keys));
-  Fields fields;
-  fields.block(token.block()).number("epoch", result.epoch).amount("supply", token, result.supply);
-  fields.amount("pool", token, result.pool)
-      .amount("balances", token, result.balances)
-      .amount("held", token, result.held);
-  fields.json.key("adds_up").boolean(result.adds_up()).key("accounts").begin_array();
-  for (const auto& [address, balance, oldest_epoch] : result.accounts) {
-    const bool lags = oldest_epoch < result.epoch;
-    Fields account;
-    account.text("account", to_hex0x(address)).amount("amount", token, balance).number("oldest_epoch", oldest_epoch);
-    account.json.key("lags").boolean(lags);
-    fields.json.raw(account.take().json);
-    if (lags)
-      fields.rows.push_back({"lagging", fmt::format("{} has funds in epoch {}", to_hex0x(address), oldest_epoch)});
-  }
-  fields.json.end_array();
-  fields.rows.push_back({"result", fmt::format("{} accounts and {} holds {} to the pool", result.accounts.size(),
-                                               result.hold_count, result.adds_up() ? "add up" : "DO NOT add up")});
-  Answer answer = fields.take();
-  answer.exit_code = result.adds_up() ? kDone : kFailed;
-  return answer;
 }
 
 }  // namespace hanse::cli::confidential_verbs

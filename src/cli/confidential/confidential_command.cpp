@@ -55,7 +55,7 @@ struct Verbs {
     const std::string example = (arguments.empty() ? "" : arguments + " ") + "--from test1 --key bank.json";
     Command& command = add_online(verb, description, example, std::move(run));
     add_sender(command)->required();
-    add_keys(command, "the account's encryption key file");
+    add_keys(command, "the account's encryption key file; repeat it to add earlier keys");
     return command;
   }
 
@@ -89,12 +89,22 @@ void add_owner_verbs(const Verbs& verbs) {
   key.add_option("FILE", verbs.options->file, "keystore to create, with the extension .json")->required();
   verbs.add_password(key);
   verbs.add_owner("register", "register an account's encryption key", "", register_key);
+  Command& replacing = verbs.add_online("replace-key", "give an account a new encryption key, and move its funds to it",
+                                        "new.json --key bank.json --from test1", replace_key);
+  replacing.add_option("FILE", verbs.options->file, "the new key file")->required();
+  verbs.add_sender(replacing)->required();
+  replacing.add_option("--key", verbs.options->key_files, "the current or an earlier key file; omit it if it is lost")
+      ->allow_extra_args(false);
+  verbs.add_password(replacing);
+  verbs.add_acknowledge(replacing);
   Command& depositing =
       verbs.add_online("deposit", "make tokens confidential; the amount is public", "1000 --from test1", deposit);
   verbs.add_amount(depositing);
   add_id_option(depositing, verbs.options->id);
   verbs.add_sender(depositing)->required();
   verbs.add_owner("balance", "decrypt an account's balance", "", show_balance);
+  verbs.add_owner("payments", "decrypt the payments from and to an account", "", show_payments)
+      .add_option("--from-block", verbs.options->first_block, "first block to search");
   verbs.add_payment("transfer", "pay a hidden amount", "test2 12.50", Operation::transfer);
   verbs.add_payment("withdraw", "make tokens public again; the amount is public", "100", Operation::withdraw);
   verbs.add_acknowledge(
@@ -144,18 +154,27 @@ void add_auditor_verbs(const Verbs& verbs) {
   Command& appoint = verbs.add_online("set-auditor", "appoint an auditor, which starts a new epoch",
                                       "--key auditor.json --from test0", set_auditor);
   verbs.add_keys(appoint, "the new auditor's key file");
-  Command& seizing = verbs.add_online("seize", "move a frozen account's balance to a public balance",
-                                      "test2 test0 --reason order-17 --key auditor.json --from test0", seize);
-  seizing.add_option("ACCOUNT", options.account, "frozen account")->required();
-  seizing.add_option("TO", options.to, "account that receives the tokens")->required();
-  seizing.add_option("--reason", options.reference, "reason to record, which is public")->required();
-  for (Command* command : {&appoint, &seizing}) {
+  const auto taking = [](Operation operation) {
+    return [operation](const Options& typed) { return seize(typed, operation); };
+  };
+  Command& seizing =
+      verbs.add_online("seize", "move a frozen account's balance to a public balance",
+                       "test2 test0 --reason order-17 --key auditor.json --from test0", taking(Operation::seize));
+  Command& recovering =
+      verbs.add_online("recover", "encrypt an account's balance for a new key or account, without revealing it",
+                       "test2 test2 --reason lost-key --key auditor.json --from test0", taking(Operation::recover));
+  for (Command* command : {&seizing, &recovering}) {
+    command->add_option("ACCOUNT", options.account, "account that has the tokens")->required();
+    command->add_option("TO", options.to, "account that receives the tokens")->required();
+    command->add_option("--reason", options.reference, "reason to record, which is public")->required();
+  }
+  for (Command* command : {&appoint, &seizing, &recovering}) {
     verbs.add_sender(*command);
     command->add_flag("--dry-run", options.is_dry_run, "print the call data instead of sending it");
   }
   Command& auditing =
       verbs.add_online("audit", "check that all balances and holds add up to the pool", "--key auditor.json", audit);
-  for (Command* command : {&seizing, &auditing})
+  for (Command* command : {&seizing, &recovering, &auditing})
     verbs.add_keys(*command, "an auditor's key file; repeat it for each epoch that still has funds");
 }
 

@@ -2,8 +2,6 @@
 // Copyright the Hanse authors
 #include "client/confidential/auditor.hpp"
 
-#include <map>
-
 #include "base/check.hpp"
 #include "base/hex.hpp"
 #include "client/prover/prover.hpp"
@@ -18,28 +16,34 @@ class EpochKeys {
  public:
   EpochKeys(Token& token, AuditorKeys keys) : token_(token), keys_(keys) {}
 
-  Result<const confidential::SecretKey*> find(std::uint32_t epoch) {
-    if (const auto known = found_.find(epoch); known != found_.end()) return known->second;
-    const confidential::Point wanted = TRY(token_.read_word("auditorKey(uint32)", {U256(epoch)})).to_be();
-    for (const confidential::SecretKey& key : keys_)
-      if (key.public_key() == wanted) return found_.emplace(epoch, &key).first->second;
-    return fail(Code::bad_key, "the auditor key of epoch {} is needed (public key {}); add it with --key", epoch,
-                to_hex0x(wanted));
-  }
-
+  // Leaves the bucket unread, and notes the epoch as missing, if no key belongs to it.
   Result<void> decrypt(const Address& account, StoredBucket& bucket) {
-    const confidential::SecretKey* key = TRY(find(bucket.epoch));
-    const auto amount = confidential::decrypt(*key, Reader::auditor, bucket.data, bucket.credits);
+    bucket.key_index = TRY(find(bucket.epoch));
+    if (!bucket.key_index) return {};
+    const auto amount = confidential::decrypt(keys_[*bucket.key_index], Reader::auditor, bucket.data, bucket.credits);
     if (!amount)
       return fail(amount.error(), "cannot decrypt the funds of {}: {}", to_hex0x(account), amount.error().text);
     bucket.amount = *amount;
     return {};
   }
 
+  const MissingKeys& missing() const { return missing_; }
+
  private:
+  Result<std::optional<std::size_t>> find(std::uint32_t epoch) {
+    const auto [entry, is_new] = indexes_.try_emplace(epoch);
+    if (!is_new) return entry->second;
+    const confidential::Point wanted = TRY(token_.read_word("auditorKey(uint32)", {U256(epoch)})).to_be();
+    const auto key = std::ranges::find(keys_, wanted, &confidential::SecretKey::public_key);
+    if (key == keys_.end()) missing_.emplace(epoch, wanted);
+    else entry->second = static_cast<std::size_t>(key - keys_.begin());
+    return entry->second;
+  }
+
   Token& token_;
   AuditorKeys keys_;
-  std::map<std::uint32_t, const confidential::SecretKey*> found_;
+  std::map<std::uint32_t, std::optional<std::size_t>> indexes_;
+  MissingKeys missing_;
 };
 
 // Sums of 64-bit amounts cannot overflow 256 bits.
@@ -54,7 +58,55 @@ Result<void> check_may_receive_seizure(Token& token, const Address& to) {
               to_hex0x(to), to_hex0x(list));
 }
 
+// Funds in holds would escape, because a cancelled hold returns to the account.
+Result<void> check_may_empty(Token& token, const Address& account) {
+  if (TRY(token.read_word("isFrozen(address)", {word_of(account)})).is_zero())
+    return fail(Code::refused, "{} is not frozen; freeze it first, with the token's setFrozen", to_hex0x(account));
+  const auto holds = TRY(token.read_holds());
+  const auto held = std::ranges::find(holds, account, &StoredHold::from);
+  if (held == holds.end()) return {};
+  return fail(Code::refused, "{} has funds in holds, which a seizure would miss; cancel hold {} first",
+              to_hex0x(account), held->id);
+}
+
+Result<Bytes> encode_seizure(Token& token, const confidential::SecretKey& key, ProofContext terms,
+                             std::span<const StoredBucket> batch) {
+  terms.epoch = batch.front().epoch;
+  const Bytes proof = TRY(confidential::prove_disclosure(token.domain(), key, Reader::auditor, ciphertexts_of(batch),
+                                                         sum_of(batch), encode_context(terms, batch)));
+  return token.encode("seize(address,address,uint64,uint64[],bytes,string)",
+                      {word_of(terms.account), word_of(terms.counterparty), U256(sum_of(batch)), id_list_of(batch),
+                       as_text(proof), std::string_view(terms.reference)});
+}
+
+Result<Bytes> encode_recovery(Token& token, const confidential::SecretKey& key, ProofContext terms,
+                              std::span<const StoredBucket> batch) {
+  const Auditor auditor = TRY(token.read_auditor());
+  const confidential::Point recipient = TRY(token.read_key(terms.counterparty));
+  terms.counter = 0;
+  terms.epoch = auditor.epoch;
+  const auto [payload, zero_proof] =
+      TRY(confidential::prove_reencryption(token.domain(), key, Reader::auditor, recipient, auditor.key,
+                                           ciphertexts_of(batch), sum_of(batch), encode_context(terms, batch)));
+  return token.encode("recover(address,address,uint64[],bytes,bytes,string)",
+                      {word_of(terms.account), word_of(terms.counterparty), id_list_of(batch), as_text(payload),
+                       as_text(zero_proof), std::string_view(terms.reference)});
+}
+
+void add_funds(AuditedAccount& account, U256& sum, const StoredBucket& bucket) {
+  add_amount(sum, bucket.amount);
+  account.oldest_epoch = std::min(account.oldest_epoch, bucket.epoch);
+  if (!bucket.key_index) ++account.unreadable_count;
+}
+
 }  // namespace
+
+std::string describe_missing(const MissingKeys& keys) {
+  std::string text;
+  for (const auto& [epoch, key] : keys)
+    text += fmt::format("the auditor key of epoch {} is needed (public key {}); ", epoch, to_hex0x(key));
+  return text + "add it with --key. If it is lost, the owners can move their funds with `hanse confidential refresh`";
+}
 
 bool Audit::adds_up() const {
   U256 total = balances;
@@ -67,28 +119,31 @@ Result<Audit> audit_token(Token& token, AuditorKeys keys) {
   audit.supply = TRY(token.read_word("totalSupply()"));
   audit.pool = TRY(token.read_word("balanceOf(address)", {word_of(token.address())}));
   EpochKeys epoch_keys(token, keys);
-  std::map<Address, std::uint32_t> oldest_hold;
-  const auto holds = TRY(token.read_holds());
-  audit.hold_count = holds.size();
-  for (const StoredHold& hold : holds) {
-    StoredBucket leg{.epoch = hold.epoch, .credits = 1, .data = confidential::credit_of(hold.encrypted)};
-    TRY(epoch_keys.decrypt(hold.from, leg));
-    add_amount(audit.held, leg.amount);
-    std::uint32_t& oldest = oldest_hold.try_emplace(hold.from, hold.epoch).first->second;
-    oldest = std::min(oldest, hold.epoch);
-  }
+  std::map<Address, std::size_t> positions;
   const auto addresses = TRY(token.read_accounts());
   for (const Address& address : addresses) {
-    AuditedAccount account{address, U256(), oldest_hold.try_emplace(address, audit.epoch).first->second};
+    positions.emplace(address, audit.accounts.size());
+    AuditedAccount& account =
+        audit.accounts.emplace_back(AuditedAccount{.address = address, .oldest_epoch = audit.epoch});
     AccountState state = TRY(token.read_account(address));
     for (StoredBucket& bucket : state.buckets) {
       TRY(epoch_keys.decrypt(address, bucket));
-      add_amount(account.balance, bucket.amount);
-      account.oldest_epoch = std::min(account.oldest_epoch, bucket.epoch);
+      add_funds(account, account.balance, bucket);
     }
     add_amount(audit.balances, account.balance);
-    audit.accounts.push_back(account);
   }
+  audit.holds = TRY(token.read_holds());
+  for (StoredHold& hold : audit.holds) {
+    const auto position = positions.find(hold.from);
+    if (position == positions.end()) return fail(Code::bad_encoding, "the owner of hold {} is not registered", hold.id);
+    StoredBucket leg{.epoch = hold.epoch, .credits = 1, .data = confidential::credit_of(hold.encrypted)};
+    TRY(epoch_keys.decrypt(hold.from, leg));
+    if (leg.key_index) hold.amount = leg.amount;
+    AuditedAccount& owner = audit.accounts[position->second];
+    add_funds(owner, owner.held, leg);
+    add_amount(audit.held, leg.amount);
+  }
+  audit.missing_keys = epoch_keys.missing();
   return audit;
 }
 
@@ -99,41 +154,33 @@ Result<Bytes> prepare_set_auditor(Token& token, const confidential::SecretKey& k
   return token.encode("setAuditor(bytes32,bytes)", {word_of(key.public_key()), as_text(proof)});
 }
 
-Result<Seizure> prepare_seizure(Token& token, AuditorKeys keys, const Address& account, const Address& to,
-                                const std::string& reason) {
+Result<Seizure> prepare_seizure(Token& token, AuditorKeys keys, Operation operation, const Address& account,
+                                const Address& to, const std::string& reason) {
   TRY(check_reference(reason));
-  if (reason.empty()) return fail(Code::bad_request, "a seizure needs a reason");
+  if (reason.empty()) return fail(Code::bad_request, "a seizure or recovery needs a reason");
   TRY(check_may_receive_seizure(token, to));
-  if (TRY(token.read_word("isFrozen(address)", {word_of(account)})).is_zero())
-    return fail(Code::refused, "{} is not frozen; freeze it first, with the token's setFrozen", to_hex0x(account));
-  const auto holds = TRY(token.read_holds());
-  if (const auto held = std::ranges::find(holds, account, &StoredHold::from); held != holds.end())
-    return fail(Code::refused, "{} has funds in holds, which a seizure would miss; cancel hold {} first",
-                to_hex0x(account), held->id);
+  if (operation == Operation::recover) TRY(token.read_approved_key(account));
+  // The open bucket of an account that keeps its funds is already for its current key.
+  const bool keeps_funds = operation == Operation::recover && to == account;
+  if (!keeps_funds) TRY(check_may_empty(token, account));
   AccountState state = TRY(token.read_account(account));
-  if (state.buckets.empty()) return fail(Code::not_found, "{} has no confidential funds", to_hex0x(account));
+  if (keeps_funds) std::erase_if(state.buckets, [](const StoredBucket& bucket) { return bucket.is_open; });
+  if (state.buckets.empty()) return fail(Code::not_found, "{} has no confidential funds to move", to_hex0x(account));
   Seizure seizure;
   EpochKeys epoch_keys(token, keys);
-  std::map<std::uint32_t, std::vector<StoredBucket>> by_epoch;
   for (StoredBucket& bucket : state.buckets) {
     TRY(epoch_keys.decrypt(account, bucket));
-    by_epoch[bucket.epoch].push_back(bucket);
     if (bucket.is_open) seizure.calls.push_back(token.encode("sealFrozen(address)", {word_of(account)}));
   }
   seizure.amount = sum_of(state.buckets);
-  for (const auto& [epoch, buckets] : by_epoch) {
-    const confidential::SecretKey* key = TRY(epoch_keys.find(epoch));
-    for (std::size_t start = 0; start < buckets.size(); start += confidential::kBucketCountMax) {
-      const auto batch =
-          std::span(buckets).subspan(start, std::min(confidential::kBucketCountMax, buckets.size() - start));
-      const Bytes context = encode_context({Operation::seize, account, to, state.counter, epoch, {}, 0, reason}, batch);
-      const Bytes proof = TRY(confidential::prove_disclosure(token.domain(), *key, Reader::auditor,
-                                                             ciphertexts_of(batch), sum_of(batch), context));
-      seizure.calls.push_back(token.encode("seize(address,address,uint64,uint64[],bytes,string)",
-                                           {word_of(account), word_of(to), U256(sum_of(batch)), id_list_of(batch),
-                                            as_text(proof), std::string_view(reason)}));
-    }
-  }
+  seizure.unreadable_count = count_unreadable(state.buckets);
+  seizure.missing_keys = epoch_keys.missing();
+  if (seizure.unreadable_count == state.buckets.size())
+    return fail(Code::bad_key, "{}", describe_missing(seizure.missing_keys));
+  const ProofContext terms{operation, account, to, state.counter, 0, {}, 0, reason};
+  const auto encode = operation == Operation::seize ? encode_seizure : encode_recovery;
+  for (const std::vector<StoredBucket>& batch : batches_of(state.buckets))
+    seizure.calls.push_back(TRY(encode(token, keys[batch.front().key_index.value_or(0)], terms, batch)));
   return seizure;
 }
 

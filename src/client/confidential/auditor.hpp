@@ -3,16 +3,21 @@
 // What the holder of a token's auditor keys can do. All reads use the token's pinned block.
 #pragma once
 
+#include <map>
+
 #include "client/confidential/token.hpp"
 #include "client/prover/secret_key.hpp"
 
 namespace hanse::wallet {
 
 using AuditorKeys = std::span<const confidential::SecretKey>;  // They may come in any order.
+// The public keys of the epochs that have funds which no given key can read.
+using MissingKeys = std::map<std::uint32_t, confidential::Point>;
 
 struct AuditedAccount {
   Address address;
-  U256 balance;
+  U256 balance, held;                // What could be decrypted. `held` is in the account's outgoing holds.
+  std::size_t unreadable_count = 0;  // Of its buckets and outgoing holds.
   std::uint32_t oldest_epoch = 0;  // Of its buckets and outgoing holds, or the current epoch if it has none.
 };
 
@@ -21,12 +26,13 @@ struct Audit {
   U256 supply, pool;
   U256 balances, held;  // The decrypted totals.
   std::vector<AuditedAccount> accounts;
-  std::size_t hold_count = 0;
+  std::vector<StoredHold> holds;
+  MissingKeys missing_keys;
 
   bool adds_up() const;
 };
 
-// Decrypts every bucket and hold. Errors: bad_key (one of them needs a key that is missing), and those of Token.
+// Decrypts every bucket and hold that the keys can read. Errors: those of Token.
 Result<Audit> audit_token(Token& token, AuditorKeys keys);
 
 // Returns the call data that appoints the holder of `key` for the next epoch. Any administrator can send it.
@@ -34,13 +40,19 @@ Result<Bytes> prepare_set_auditor(Token& token, const confidential::SecretKey& k
 
 struct Seizure {
   std::uint64_t amount = 0;
-  std::vector<Bytes> calls;  // To be sent in this order. They reveal the amount.
+  std::vector<Bytes> calls;          // To be sent in this order.
+  std::size_t unreadable_count = 0;  // The buckets that the calls leave.
+  MissingKeys missing_keys;
 };
 
-// Prepares the seizure of a frozen account's whole balance. Errors: refused (it is not frozen, or has outgoing holds),
-// not_found (it has no bucket), bad_key, bad_request.
-Result<Seizure> prepare_seizure(Token& token, AuditorKeys keys, const Address& account, const Address& to,
-                                const std::string& reason);
+// Prepares to take all of an account's buckets that the keys can read. Operation::seize makes them public tokens of
+// `to`, and reveals the amount. Operation::recover encrypts them for the current key of `to`. Errors: refused (the
+// account must be frozen, or has outgoing holds), not_found (it has no bucket), bad_key (none is readable),
+// bad_request, not_supported.
+Result<Seizure> prepare_seizure(Token& token, AuditorKeys keys, Operation operation, const Address& account,
+                                const Address& to, const std::string& reason);
+// Returns a sentence that names the keys and says how to supply them.
+std::string describe_missing(const MissingKeys& keys);
 // Fails with refused unless the profile's account may seize. A rejected seizure would still reveal the amount.
 Result<void> check_may_seize(Token& token);
 

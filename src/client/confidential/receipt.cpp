@@ -30,19 +30,15 @@ Result<std::vector<LoggedPayment>> logged_payments(const proof::Proven& proven, 
   const auto* const transaction = std::get_if<proof::ProvenTransaction>(&proven.fact);
   if (transaction == nullptr || !transaction->receipt || !transaction->receipt->succeeded)
     return fail(Code::refused, "the proof does not show a successful transaction");
-  const Hash event =
-      hash_of(proven.config.suite, as_bytes("ConfidentialTransfer(address,address,uint32,bytes,string)"));
+  const Hash event = hash_of(proven.config.suite, as_bytes(kPaymentEvent));
   std::vector<LoggedPayment> payments;
   for (std::uint32_t i = 0; i < transaction->receipt->logs.size(); ++i) {
     const LogEntry& log = transaction->receipt->logs[i];
     if (log.address != token || log.topics.size() != 3 || log.topics[0] != event) continue;
-    abi::Reader fields(log.data);
-    TRY(fields.number());  // the epoch
-    const BytesView amount = as_bytes(TRY(fields.text()));
-    const std::string_view reference = TRY(fields.text());
-    if (amount.size() != confidential::EncryptedAmount::kSize) return fail(Code::refused, "event {} is malformed", i);
-    payments.push_back({i, address_in(log.topics[1]), address_in(log.topics[2]),
-                        confidential::refund_of(confidential::EncryptedAmount::of(amount)), std::string(reference)});
+    const auto payment = decode_payment_event(log.topics, log.data);
+    if (!payment) return fail(Code::refused, "event {} is malformed", i);
+    payments.push_back(
+        {i, payment->from, payment->to, confidential::refund_of(payment->encrypted), payment->reference});
   }
   return payments;
 }

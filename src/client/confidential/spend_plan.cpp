@@ -3,8 +3,19 @@
 #include "client/confidential/spend_plan.hpp"
 
 #include <algorithm>
+#include <map>
 
 namespace hanse::wallet {
+
+void decrypt_with_any(std::span<const confidential::SecretKey> keys, confidential::Reader reader,
+                      StoredBucket& bucket) {
+  for (std::size_t i = 0; i < keys.size() && !bucket.key_index; ++i) {
+    const auto amount = confidential::decrypt(keys[i], reader, bucket.data, bucket.credits);
+    if (!amount) continue;
+    bucket.amount = *amount;
+    bucket.key_index = i;
+  }
+}
 
 std::uint64_t sum_of(std::span<const StoredBucket> buckets) {
   std::uint64_t sum = 0;
@@ -17,6 +28,23 @@ std::vector<confidential::Bucket> ciphertexts_of(std::span<const StoredBucket> b
   ciphertexts.reserve(buckets.size());
   for (const StoredBucket& bucket : buckets) ciphertexts.push_back(bucket.data);
   return ciphertexts;
+}
+
+std::size_t count_unreadable(std::span<const StoredBucket> buckets) {
+  return static_cast<std::size_t>(std::ranges::count(buckets, std::optional<std::size_t>(), &StoredBucket::key_index));
+}
+
+std::vector<std::vector<StoredBucket>> batches_of(std::span<const StoredBucket> buckets) {
+  std::map<std::pair<std::uint32_t, std::size_t>, std::vector<StoredBucket>> alike;
+  for (const StoredBucket& bucket : buckets)
+    if (bucket.key_index) alike[{bucket.epoch, *bucket.key_index}].push_back(bucket);
+  std::vector<std::vector<StoredBucket>> batches;
+  for (const auto& [kind, all] : alike)
+    for (std::size_t i = 0; i < all.size(); ++i) {
+      if (i % confidential::kBucketCountMax == 0) batches.emplace_back();
+      batches.back().push_back(all[i]);
+    }
+  return batches;
 }
 
 SpendPlan plan_spend(std::span<const StoredBucket> buckets, std::uint64_t amount) {

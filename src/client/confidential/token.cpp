@@ -24,6 +24,7 @@ constexpr const char* kErrorDeclarations = R"(
   error AlreadyRegistered(address); error AuditorRequired(); error ERC20InsufficientBalance(address,uint256,uint256);
   error EnforcedPause(); error Expired(uint64); error NotAdmitted(address); error NotFrozen(address);
   error NotRegistered(address); error NotSettler(address); error PoolFull(uint256); error ReasonRequired();
+  error KeyNotApproved(bytes32); error NotSeconds(uint256);
   error SettlerRequired(); error UnknownBucket(uint64); error UnknownHold(uint256);)";
 
 template <class Number>
@@ -93,6 +94,13 @@ abi::Tail id_list_of(std::span<const StoredBucket> buckets) {
   ids.reserve(buckets.size());
   for (const StoredBucket& bucket : buckets) ids.emplace_back(U256(bucket.id));
   return abi::list(ids);
+}
+
+Result<PaymentEvent> decode_payment_event(std::span<const Hash> topics, BytesView data) {
+  abi::Reader fields(data);
+  TRY(fields.number());  // the epoch
+  const auto encrypted = TRY(next_bytes<confidential::EncryptedAmount>(fields));
+  return PaymentEvent{address_in(topics[1]), address_in(topics[2]), encrypted, std::string(TRY(fields.text()))};
 }
 
 Result<void> check_reference(std::string_view text) {
@@ -260,6 +268,20 @@ Result<std::vector<StoredHold>> Token::read_holds() {
   }
   std::ranges::sort(holds, {}, &StoredHold::id);
   return holds;
+}
+
+Result<confidential::Point> Token::read_approved_key(const Address& account) {
+  const auto key = read_word("approvedKey(address)", {word_of(account)});
+  if (key) return key->to_be();
+  if (key.error().code != Code::execution_reverted) return pass(key);
+  return fail(Code::not_supported,
+              "this token was deployed without the functions that replace a key; pay the balance to a new account, or "
+              "have it seized");
+}
+
+Result<std::string> Token::request(std::string_view method, std::string_view parameters) {
+  const std::string group = has_web3_reader() ? "" : JsonWriter().text(reader_group_).take() + ",";
+  return reader_.call(method, fmt::format("[{}{}]", group, parameters));
 }
 
 Bytes Token::encode(std::string_view signature, Arguments arguments) const {

@@ -36,8 +36,18 @@ struct StoredHold {
   std::uint32_t epoch = 0;
   confidential::EncryptedAmount encrypted;
   std::string reference;
-  std::uint64_t amount = 0;  // Zero until the hold is decrypted.
+  std::optional<std::uint64_t> amount = {};  // Unset until a key has decrypted it.
 };
+
+// The data of a ConfidentialTransfer event.
+struct PaymentEvent {
+  Address from, to;
+  confidential::EncryptedAmount encrypted;
+  std::string reference;
+};
+constexpr std::string_view kPaymentEvent = "ConfidentialTransfer(address,address,uint32,bytes,string)";
+// Requires three topics. Errors: bad_encoding.
+Result<PaymentEvent> decode_payment_event(std::span<const Hash> topics, BytesView data);
 
 inline U256 word_of(BytesView bytes) { return U256::from_be(bytes); }
 inline Address address_in(const Hash& word) { return Address::of(BytesView(word).last(Address::kSize)); }
@@ -77,6 +87,12 @@ class Token {
   Result<std::vector<Address>> read_accounts();
   Result<StoredHold> read_hold(std::uint64_t id);  // Errors: not_found (it is not active).
   Result<std::vector<StoredHold>> read_holds();
+  // Fails with not_supported if the token was deployed before keys could be replaced.
+  Result<confidential::Point> read_approved_key(const Address& account);
+  // Sends a request to the port that state is read from, and returns the result as JSON. On the FISCO BCOS port, the
+  // group is inserted before `parameters`, which are JSON values without the brackets.
+  Result<std::string> request(std::string_view method, std::string_view parameters);
+  bool has_web3_reader() const { return reader_group_.empty(); }
 
   Bytes encode(std::string_view signature, Arguments arguments = {}) const;
   // Sends from the profile's account and waits for the block. Errors: those of client::contract_send().

@@ -52,8 +52,8 @@ Bytes encode_spend(const Token& token, const Payment& payment, const abi::Tail& 
 
 }  // namespace
 
-Wallet::Wallet(Token& token, const Address& account, const confidential::SecretKey& key, Notify notify)
-    : token_(token), account_(account), key_(key), notify_(std::move(notify)) {}
+Wallet::Wallet(Token& token, const Address& account, std::vector<confidential::SecretKey> keys, Notify notify)
+    : token_(token), account_(account), keys_(std::move(keys)), key_(keys_.front()), notify_(std::move(notify)) {}
 
 Hash Wallet::digest_of(const Payment& payment) const {
   return hmac_sha256(
@@ -69,43 +69,6 @@ Result<std::vector<PendingSpend>> Wallet::read_pending() {
   if (token_.has_light_client())
     for (PendingSpend& spend : spends) spend.state = outbox::State::pending;
   return spends;
-}
-
-Result<void> Wallet::check_registered_key(const confidential::Point& registered) const {
-  if (registered == key_.public_key()) return {};
-  return fail(Code::bad_key, "this is not the encryption key that {} has registered", to_hex0x(account_));
-}
-
-Result<AccountState> Wallet::read_account() {
-  AccountState state = TRY(token_.read_account(account_));
-  TRY(check_registered_key(state.key));
-  for (StoredBucket& bucket : state.buckets)
-    bucket.amount = TRY(confidential::decrypt(key_, Reader::owner, bucket.data, bucket.credits));
-  return state;
-}
-
-Result<std::vector<StoredHold>> Wallet::read_holds(std::uint64_t only_id) {
-  const confidential::Point registered = TRY(token_.read_key(account_));
-  TRY(check_registered_key(registered));
-  std::vector<StoredHold> holds;
-  if (only_id == 0) holds = TRY(token_.read_holds());
-  else holds.push_back(TRY(token_.read_hold(only_id)));
-  std::erase_if(holds, [this](const StoredHold& hold) { return hold.from != account_ && hold.to != account_; });
-  if (only_id != 0 && holds.empty())
-    return fail(Code::not_found, "there is no active hold {} from or to {}", only_id, to_hex0x(account_));
-  for (StoredHold& hold : holds) {
-    const auto leg = hold.to == account_ ? confidential::credit_of : confidential::refund_of;
-    hold.amount = TRY(confidential::decrypt(key_, Reader::owner, leg(hold.encrypted), 1));
-  }
-  return holds;
-}
-
-Result<client::Outcome> Wallet::register_key() {
-  const KeyPair signer = TRY(token_.load_signer());
-  TRY(check_keys_differ(key_, signer));
-  const Bytes context = encode_context({Operation::register_key, account_});
-  const Bytes proof = TRY(confidential::prove_key(token_.domain(), key_, context));
-  return token_.send(token_.encode("register(bytes32,bytes)", {word_of(key_.public_key()), as_text(proof)}));
 }
 
 Result<void> Wallet::lock_notes() {
@@ -144,9 +107,16 @@ Result<client::Outcome> Wallet::repeat(const Payment& payment) {
 Result<AccountState> Wallet::read_spendable() {
   TRY(token_.pin_latest_block());
   AccountState state = TRY(read_account());
+  TRY(check_nothing_finished(state));
+  if (std::erase_if(state.buckets, [](const StoredBucket& bucket) { return bucket.key_index != 0U; }) > 0)
+    notify_("some funds are encrypted for an earlier key, and cannot be spent until `refresh` or `recover` moves them");
+  return state;
+}
+
+Result<void> Wallet::check_nothing_finished(const AccountState& state) {
   const auto spends = TRY(read_pending());
   const std::string finding = describe_finished(spends, state);
-  if (finding.empty()) return state;
+  if (finding.empty()) return {};
   return fail(Code::refused, "{}. This command has paid nothing. To make a further payment, add {}", finding,
               std::ranges::any_of(spends, [](const PendingSpend& one) { return one.own_command.has_value(); })
                   ? "--acknowledge, and a new --id if it is an equal payment"
@@ -197,6 +167,7 @@ Result<void> Wallet::pay(const Payment& payment, const Report& report) {
 Result<std::optional<client::Outcome>> Wallet::refresh(bool acknowledges_interruption) {
   TRY(lock_notes());
   TRY(settle_earlier({.operation = Operation::withdraw, .acknowledges_interruption = acknowledges_interruption}));
+  if (keys_.size() > 1) TRY(reencrypt_old_buckets());
   AccountState state = TRY(read_spendable());
   if (std::ranges::any_of(state.buckets, &StoredBucket::is_open)) TRY(seal());
   std::optional<client::Outcome> last;

@@ -81,6 +81,13 @@ class PayloadBuilder {
   Bytes ciphertexts_, proofs_;
 };
 
+void swap_readers(Bucket& bucket) {
+  for (std::size_t chunk = 0; chunk < kChunkCount; ++chunk) {
+    const auto handles = std::span(bucket.bytes).subspan((3 * chunk + 1) * Point::kSize, 2 * Point::kSize);
+    std::ranges::swap_ranges(handles.first(Point::kSize), handles.last(Point::kSize));
+  }
+}
+
 Result<std::uint64_t> remainder_after(std::uint64_t balance, std::uint64_t amount) {
   if (amount > balance) return fail(Code::insufficient_funds, "the amount exceeds the confidential balance");
   return balance - amount;
@@ -148,6 +155,16 @@ Result<Bytes> prove_disclosure(const Hash& domain, const SecretKey& key, Reader 
                                .amount = amount,
                                .context = to_bytes(context),
                                .payload = Bytes(kZeroProofSize)});
+}
+
+Result<Reencryption> prove_reencryption(const Hash& domain, const SecretKey& key, Reader reader, const Point& recipient,
+                                        const Point& auditor, std::vector<Bucket> buckets, std::uint64_t balance,
+                                        BytesView context) {
+  if (reader == Reader::auditor) std::ranges::for_each(buckets, swap_readers);
+  Bytes payload = TRY(prove_transfer(domain, key, recipient, auditor, buckets, balance, balance, context));
+  const Bucket remainder = Bucket::of(BytesView(payload).subspan(EncryptedAmount::kSize));
+  Bytes zero_proof = TRY(prove_disclosure(domain, key, Reader::owner, {&remainder, 1}, 0, context));
+  return Reencryption{std::move(payload), std::move(zero_proof)};
 }
 
 }  // namespace hanse::confidential

@@ -25,4 +25,13 @@ Result<Bytes> prove_withdrawal(const Hash& domain, const SecretKey& key, const P
 Result<Bytes> prove_disclosure(const Hash& domain, const SecretKey& key, Reader reader, std::span<const Bucket> buckets,
                                std::uint64_t amount, BytesView context);
 
+// A transfer of the whole sum of some buckets, and the disclosure that its remainder is zero.
+struct Reencryption {
+  Bytes payload, zero_proof;
+};
+// `key` reads the buckets as `reader`. The auditor proves them with their handles exchanged, as if it were the owner.
+Result<Reencryption> prove_reencryption(const Hash& domain, const SecretKey& key, Reader reader, const Point& recipient,
+                                        const Point& auditor, std::vector<Bucket> buckets, std::uint64_t balance,
+                                        BytesView context);
+
 }  // namespace hanse::confidential

@@ -43,8 +43,8 @@ std::string_view advice_for(std::string_view key) {
   if (key == "state") return "the node keeps no files; remove the key, or run `hanse reconcile` to carry rows over";
   if (key == "export") return "remove the key, and copy the export's [contract.NAME] and [token.NAME] sections here";
   if (key == "abi") return "replace it with `signatures`, such as: signatures = event Paid(string ref, uint256 amount)";
-  if (key == "auditor_keys" || key == "password_file")
-    return "keys must not reach the node; run `hanse reconcile` on the auditor's machine";
+  if (key == "auditor_keys" || key == "account_keys" || key == "password_file")
+    return "keys must not reach the node; run `hanse reconcile` on the machine that has them";
   return "check its spelling and section, or run `hanse reconcile`";
 }
 

@@ -29,9 +29,9 @@ export async function readView(market: Market, viewer: Viewer): Promise<View> {
   const audit = viewer === 'supervisor' ? await supervisor.audit(state) : undefined;
   const nameOf = (address: string): string => banks.find(bank => bank.wallet.account === address)?.name ?? address;
 
-  async function centsOf(item: EncryptedPayment): Promise<bigint | undefined> {
-    if (audit) return (await supervisor.decrypt(state, item)).amount;
-    return own && [item.from, item.to].includes(own.account) ? own.decrypt(item).amount : undefined;
+  function centsOf(item: EncryptedPayment): bigint | undefined {
+    if (audit) return supervisor.tryDecrypt(item).amount;
+    return own && [item.from, item.to].includes(own.account) ? own.tryDecrypt(item).amount : undefined;
   }
 
   const view: View = { banks: [], offers: [], payments: [], pending: [], total: audit?.total, pool: await state.publicBalance(market.connection.token) };
@@ -44,11 +44,11 @@ export async function readView(market: Market, viewer: Viewer): Promise<View> {
     if (settler !== settlement.target) continue;
     const [asset, quantity] = await settlement.termsOf(cash.target, id, atBlock);
     const bonds = asset.toLowerCase() === bond.target ? quantity : 0n;
-    view.offers.push({ id, buyer: nameOf(from), seller: nameOf(to), quantity: bonds, cents: await centsOf(hold), deadline });
+    view.offers.push({ id, buyer: nameOf(from), seller: nameOf(to), quantity: bonds, cents: centsOf(hold), deadline });
   }
   for (const payment of await state.latestPayments(PAYMENTS_SHOWN)) {
     const { transaction, from, to, reference } = payment;
-    view.payments.push({ transaction, from: nameOf(from), to: nameOf(to), reference, cents: await centsOf(payment) });
+    view.payments.push({ transaction, from: nameOf(from), to: nameOf(to), reference, cents: centsOf(payment) });
   }
   for (const spend of (await own?.pending(state)) ?? []) {
     view.pending.push({ counter: spend.counter, isWaiting: spend.status === 'waiting', description: describeSpend(spend) });

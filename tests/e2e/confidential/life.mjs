@@ -86,7 +86,7 @@ function seize(cash) {
   cash.send(cash.token, 'setFrozen(address,bool,string)', 'test2', 'true', 'court order 17');
   expectFailure(cash, /AccountFrozen/, ...cash.command('test2', 'transfer', 'test1', '1'));
   expectFailure(cash, /lacks COMPLIANCE_ROLE/, ...command, ...keys, '--from', 'test3');
-  expectFailure(cash, /epoch 1 is needed/, ...command, ...cash.withKeys('auditor2'), '--from', kAdmin);
+  expectFailure(cash, /epoch 1 is needed/, ...command, ...cash.withKeys('auditor2'), '--dry-run');
   for (const to of ['test9', cash.token])
     expectFailure(cash, /is not an admitted holder/, ...command.map(word => (word === 'test3' ? to : word)), ...keys, '--dry-run');
   assert.equal(cash.json(...command, ...keys, '--dry-run').calls.length, 3);

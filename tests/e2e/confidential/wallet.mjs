@@ -7,6 +7,7 @@ import { once } from 'node:events';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { accounts, hanse, until } from '../harness/chain.mjs';
+import { incomplete } from './keys.mjs';
 import { expectFailure } from './life.mjs';
 import { isSubmission, runThroughRelay } from './relay.mjs';
 import { sendCalls, tokenAbi } from './transactions.mjs';
@@ -198,4 +199,7 @@ export async function restoreOnSnapshotNode(chain, cash) {
   assert.deepEqual([cash.balance('test1'), cash.balance('test2'), cash.run('test2', 'holds').holds[0].amount], ['55', '40', '5']);
   cash.run('test2', 'transfer', 'test3', '40');
   assert.deepEqual([cash.balance('test3'), cash.audit().adds_up], ['40', true]);
+  const { first_block: first, payments } = incomplete(cash, ...cash.command('test2', 'payments'));
+  assert.deepEqual(payments.map((/** @type {any} */ payment) => payment.to), [cash.publicBalance('test3').account]);
+  assert.deepEqual(cash.run('test2', 'payments', '--from-block', String(first)).payments, payments);
 }

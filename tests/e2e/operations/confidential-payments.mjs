@@ -21,7 +21,9 @@ export async function finishConfidentialPayments(chain, { cash, transaction }) {
   await chain.agree(60_000);
   cash.endpoint = ['--rpc', chain.web3(2)];
   cash.run('test2', 'release', '1');
-  cash.run('test2', 'transfer', 'test1', '19.5');
+  cash.json(...cash.command('test2', 'replace-key', cash.keyFile('next')));
+  cash.json('confidential', 'transfer', 'test1', '19.5', '--from', 'test2', ...cash.withKeys('next'));
+  assert.deepEqual(cash.run('test1', 'payments').payments.map((/** @type {any} */ payment) => payment.amount), ['12.5', '7', '19.5']);
   assert.deepEqual([cash.balance('test1'), cash.audit().adds_up], ['100', true]);
   cash.run('test1', 'receipt', transaction, 'paid.json');
   const genesis = join(chain.dir, 'node0/groups/group0/genesis');

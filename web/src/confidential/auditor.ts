@@ -2,17 +2,23 @@
 // Copyright the Hanse authors
 // The auditor's view of a token. It only reads and proves; other accounts send the transactions that use its proofs.
 import { equalBytes } from '@noble/curves/abstract/utils';
-import { decrypt } from './decryption.ts';
-import { BUCKETS_PER_SPEND, creditOf, encodeContext, ensure, sum, toHex, type Hex } from './formats.ts';
+import { decrypt, decryptWithAny } from './decryption.ts';
+import { BUCKETS_PER_SPEND, creditOf, encodeContext, ensure, sum, swapReaders, toHex, type Hex } from './formats.ts';
 import type { SecretKey } from './keys.ts';
-import { proveDisclosure, proveKey } from './prover.ts';
-import { TokenState, type Bucket, type Connection, type Decrypted, type EncryptedPayment, type Hold } from './token.ts';
+import { proveDisclosure, proveKey, proveReencryption } from './prover.ts';
+import { TokenState } from './token.ts';
+import type { Bucket, Connection, Decrypted, EncryptedPayment, Hold, MaybeDecrypted } from './token.ts';
 
 export interface Audit {
-  /** `isLagging` means that the account still has buckets or outgoing holds that only an earlier auditor can read. */
-  accounts: { address: Hex; balance: bigint; isLagging: boolean }[];
-  holds: Decrypted<Hold>[];
-  /** The sum of all balances and holds. It must equal `pool`, the token's own public balance. */
+  /**
+   * `isLagging` means that the account still has buckets or outgoing holds that only an earlier auditor can read.
+   * `unreadable` counts those for which a key is missing, and which `balance` therefore omits.
+   */
+  accounts: { address: Hex; balance: bigint; isLagging: boolean; unreadable: number }[];
+  holds: MaybeDecrypted<Hold>[];
+  /** False if anything was unreadable. */
+  isComplete: boolean;
+  /** The sum of the readable balances and holds. In a complete audit it must equal `pool`, the token's own balance. */
   total: bigint;
   pool: bigint;
 }
@@ -24,12 +30,19 @@ export interface Seizure {
   proof: Hex;
 }
 
+/** The arguments of `recover` that the auditor supplies. They reveal no amount. */
+export interface Recovery {
+  bucketIds: bigint[];
+  payload: Hex;
+  zeroProof: Hex;
+}
+
 export class Auditor {
   readonly #connection: Connection;
   readonly #keys: SecretKey[];
-  readonly #keysByEpoch = new Map<number, SecretKey>();
+  readonly #publicKeys = new Map<number, Uint8Array>();
 
-  /** `keys` are the auditor's current and earlier keys, in any order. A method that needs another throws `wrong_key`. */
+  /** `keys` are the auditor's current and earlier keys, in any order. */
   constructor(connection: Connection, keys: SecretKey[]) {
     this.#connection = connection;
     this.#keys = keys;
@@ -42,36 +55,47 @@ export class Auditor {
     return [toHex(key.publicKey), toHex(proveKey(await state.domain(), key, context))];
   }
 
-  /** Adds the amount to any payment or hold. */
+  /** Adds the amount to any payment or hold. Throws `wrong_key` if the key of its epoch is missing. */
   async decrypt<Item extends EncryptedPayment>(state: TokenState, item: Item): Promise<Decrypted<Item>> {
     return { ...item, amount: decrypt(await this.#keyOf(state, item.epoch), 'auditor', creditOf(item.ciphertext)) };
   }
 
-  /** Decrypts every balance and active hold. */
+  /** Like `decrypt`, but leaves the amount undefined if the key is missing. */
+  tryDecrypt<Item extends EncryptedPayment>(item: Item): MaybeDecrypted<Item> {
+    return { ...item, amount: decryptWithAny(this.#keys, 'auditor', creditOf(item.ciphertext))?.amount };
+  }
+
+  /** Decrypts every balance and active hold that the keys can read. */
   async audit(state: TokenState): Promise<Audit> {
     const epoch = await state.auditorEpoch();
-    const holds = await Promise.all((await state.activeHolds()).map(hold => this.decrypt(state, hold)));
+    const holds = (await state.activeHolds()).map(hold => this.tryDecrypt(hold));
     const accounts: Audit['accounts'] = [];
     for (const address of await state.registeredAccounts()) {
       const buckets = await state.buckets(address);
-      const isLagging = [...buckets, ...holds.filter(hold => hold.from === address)].some(
-        funds => funds.epoch !== epoch,
-      );
-      accounts.push({ address, balance: await this.#total(state, buckets), isLagging });
+      const readable = await this.#readable(state, buckets);
+      const outgoing = holds.filter(hold => hold.from === address);
+      accounts.push({
+        address,
+        balance: await this.#total(state, readable),
+        isLagging: [...buckets, ...outgoing].some(funds => funds.epoch !== epoch),
+        unreadable: buckets.length - readable.length + outgoing.filter(hold => hold.amount === undefined).length,
+      });
     }
-    const total = sum(accounts.map(account => account.balance)) + sum(holds.map(hold => hold.amount));
-    return { accounts, holds, total, pool: await state.publicBalance(this.#connection.token) };
+    const total = sum(accounts.map(account => account.balance)) + sum(holds.map(hold => hold.amount ?? 0n));
+    const isComplete = accounts.every(account => account.unreadable === 0);
+    return { accounts, holds, isComplete, total, pool: await state.publicBalance(this.#connection.token) };
   }
 
   /**
    * Discloses the sum of up to 16 closed buckets of one epoch. Call `sealFrozen` first, and repeat after each `seize`
-   * until this returns undefined.
+   * until this returns undefined. If only unreadable buckets remain, it throws `wrong_key` instead.
    */
   async proveSeizure(account: Hex, to: Hex, reason: string): Promise<Seizure | undefined> {
     const state = await TokenState.latest(this.#connection);
     const closed = (await state.buckets(account)).filter(bucket => !bucket.isOpen);
     if (closed.length === 0) return undefined;
-    const { epoch } = closed[0];
+    const readable = await this.#readable(state, closed);
+    const { epoch } = readable[0] ?? closed[0];
     const batch = closed.filter(bucket => bucket.epoch === epoch).slice(0, BUCKETS_PER_SPEND);
     const bucketIds = batch.map(bucket => bucket.id);
     const { counter } = await state.account(account);
@@ -83,13 +107,56 @@ export class Auditor {
     return { amount, bucketIds, proof: toHex(proof) };
   }
 
+  /**
+   * Encrypts an account's closed buckets for the current key of `to`, which can be the same account. Call `recover` once
+   * for each item. It leaves out the buckets that the keys cannot read, which `audit` counts.
+   */
+  async proveRecovery(account: Hex, to: Hex, reason: string): Promise<Recovery[]> {
+    const state = await TokenState.latest(this.#connection);
+    const [domain, epoch, recipient] = await Promise.all([state.domain(), state.auditorEpoch(), state.account(to)]);
+    ensure(recipient.key, 'not_registered', `${to} has not registered an encryption key with this token`);
+    const auditorKey = await state.auditorKey(epoch);
+    const recoveries: Recovery[] = [];
+    let left = (await this.#readable(state, await state.buckets(account))).filter(bucket => !bucket.isOpen);
+    while (left.length > 0) {
+      const batch = left.filter(bucket => bucket.epoch === left[0].epoch).slice(0, BUCKETS_PER_SPEND);
+      left = left.filter(bucket => !batch.includes(bucket));
+      const bucketIds = batch.map(bucket => bucket.id);
+      const spend = {
+        domain,
+        key: await this.#keyOf(state, batch[0].epoch),
+        auditorKey,
+        buckets: batch.map(bucket => swapReaders(bucket.data)),
+        balance: await this.#total(state, batch),
+        context: encodeContext({
+          operation: 'recover',
+          account,
+          counterparty: to,
+          epoch,
+          reference: reason,
+          bucketIds,
+        }),
+      };
+      const [payload, zeroProof] = proveReencryption(spend, recipient.key);
+      recoveries.push({ bucketIds, payload, zeroProof });
+    }
+    return recoveries;
+  }
+
+  async #readable(state: TokenState, buckets: Bucket[]): Promise<Bucket[]> {
+    const readable: Bucket[] = [];
+    for (const bucket of buckets) if (await this.#findKey(state, bucket.epoch)) readable.push(bucket);
+    return readable;
+  }
+
+  async #findKey(state: TokenState, epoch: number): Promise<SecretKey | undefined> {
+    if (!this.#publicKeys.has(epoch)) this.#publicKeys.set(epoch, await state.auditorKey(epoch));
+    return this.#keys.find(key => equalBytes(key.publicKey, this.#publicKeys.get(epoch)!));
+  }
+
   async #keyOf(state: TokenState, epoch: number): Promise<SecretKey> {
-    let key = this.#keysByEpoch.get(epoch);
-    if (key) return key;
-    const publicKey = await state.auditorKey(epoch);
-    key = this.#keys.find(candidate => equalBytes(candidate.publicKey, publicKey));
+    const key = await this.#findKey(state, epoch);
     ensure(key, 'wrong_key', `the auditor's key for epoch ${epoch} is missing`);
-    this.#keysByEpoch.set(epoch, key);
     return key;
   }
 

@@ -4,7 +4,7 @@
 // baby-step giant-step search is bounded by the bucket's number of credits, which is usually tiny.
 import type { ExtPointType as EdwardsPoint } from '@noble/curves/abstract/edwards';
 import { ed25519 } from '@noble/curves/ed25519';
-import { CHUNK_BASE, ensure, G, readBucket, type Point, type Reader } from './formats.ts';
+import { CHUNK_BASE, ConfidentialError, ensure, G, readBucket, type Point, type Reader } from './formats.ts';
 import type { SecretKey } from './keys.ts';
 
 const CHUNK_MAX = 65535;
@@ -57,4 +57,21 @@ export function decrypt(key: SecretKey, reader: Reader, bucket: Uint8Array, cred
     ensure(value !== undefined, 'wrong_key', 'the encryption key cannot decrypt this amount');
     return higher * CHUNK_BASE + BigInt(value);
   }, 0n);
+}
+
+/** Returns a bucket's value and the first key that reads it, or undefined. A wrong key never yields a wrong value. */
+export function decryptWithAny(
+  keys: SecretKey[],
+  reader: Reader,
+  bucket: Uint8Array,
+  credits = 1,
+): { key: SecretKey; amount: bigint } | undefined {
+  for (const key of keys) {
+    try {
+      return { key, amount: decrypt(key, reader, bucket, credits) };
+    } catch (error) {
+      if (!(error instanceof ConfidentialError) || error.code !== 'wrong_key') throw error;
+    }
+  }
+  return undefined;
 }

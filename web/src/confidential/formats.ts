@@ -23,7 +23,18 @@ export const G = RistrettoPoint.BASE;
 export const H = RistrettoPoint.hashToCurve(sha3_512(G.toRawBytes()));
 
 const CHUNKS = [0, 1, 2, 3];
-const OPERATIONS = { register: 1, setAuditor: 2, transfer: 3, hold: 4, withdraw: 5, seize: 6, receipt: 7 };
+const OPERATIONS = {
+  register: 1,
+  setAuditor: 2,
+  transfer: 3,
+  hold: 4,
+  withdraw: 5,
+  seize: 6,
+  receipt: 7,
+  replaceKey: 8,
+  reencrypt: 9,
+  recover: 10,
+};
 const REFERENCE_SIZE_MAX = 140;
 const NO_ADDRESS = `0x${'00'.repeat(20)}`;
 
@@ -101,6 +112,12 @@ export function readBucket(bucket: Uint8Array, reader: Reader): Ciphertext[] {
   ensure(bucket.length === BUCKET_SIZE, 'invalid_input', `a bucket must have ${BUCKET_SIZE} bytes`);
   const offset = reader === 'owner' ? 1 : 2;
   return CHUNKS.map(i => ({ commitment: readPoint(bucket, 3 * i), handle: readPoint(bucket, 3 * i + offset) }));
+}
+
+/** Exchanges the owner's and the auditor's handles, so that the auditor can prove what an owner can. */
+export function swapReaders(bucket: Uint8Array): Uint8Array {
+  const point = (index: number): Uint8Array => bucket.subarray(index * POINT_SIZE, (index + 1) * POINT_SIZE);
+  return concatBytes(...CHUNKS.flatMap(i => [point(3 * i), point(3 * i + 2), point(3 * i + 1)]));
 }
 
 function bucketWithHandle(amount: Uint8Array, handle: number): Uint8Array {

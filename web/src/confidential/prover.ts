@@ -7,6 +7,7 @@ import { RistrettoPoint } from '@noble/curves/ed25519';
 import init, * as zk from '@solana/zk-sdk/web';
 import { addPoints, bindingOf, BUCKETS_PER_SPEND, CHUNK_BASE, chunksOf, ensure, G, H } from './formats.ts';
 import { readBucket, readPoint, refundOf, subtractPoints, uint64, type Ciphertext, type Reader } from './formats.ts';
+import { BUCKET_SIZE, ENCRYPTED_AMOUNT_SIZE, toHex, type Hex } from './formats.ts';
 import type { SecretKey } from './keys.ts';
 
 /** Compiles the prover. In a browser, omit `wasm` to fetch it from next to the script. */
@@ -181,6 +182,15 @@ function statementOf(disclosure: Disclosure, publicKey: Uint8Array): { differenc
 export function proveDisclosure(disclosure: Disclosure, key: SecretKey): Uint8Array {
   const { difference, t } = statementOf(disclosure, key.publicKey);
   return proveZero(key, difference, t);
+}
+
+/** Returns the payload of a transfer of the buckets' whole balance, and the proof that its remainder is zero. */
+export function proveReencryption(spend: Omit<Spend, 'amount'>, recipientKey: Uint8Array): [Hex, Hex] {
+  const { domain, key, context } = spend;
+  const payload = proveTransfer({ ...spend, amount: spend.balance }, recipientKey);
+  const remainder = payload.subarray(ENCRYPTED_AMOUNT_SIZE, ENCRYPTED_AMOUNT_SIZE + BUCKET_SIZE);
+  const zeroProof = proveDisclosure({ domain, reader: 'owner', buckets: [remainder], amount: 0n, context }, key);
+  return [toHex(payload), toHex(zeroProof)];
 }
 
 export function isValidDisclosure(disclosure: Disclosure, publicKey: Uint8Array, proof: Uint8Array): boolean {

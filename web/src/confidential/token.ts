@@ -68,6 +68,8 @@ export interface Payment extends EncryptedPayment {
 }
 
 export type Decrypted<Item> = Item & { amount: bigint };
+/** The amount is undefined if none of the keys can read it. */
+export type MaybeDecrypted<Item> = Item & { amount: bigint | undefined };
 
 export const PAYMENT_EVENT = 'ConfidentialTransfer(address,address,uint32,bytes,string)';
 export const HOLD_EVENT = 'HoldCreated(uint256,address,address)';
@@ -179,11 +181,17 @@ export class TokenState {
     };
   }
 
+  /** Returns the oldest block whose events the node has. Above 1, lists of payments can be incomplete. */
+  async oldestBlock(): Promise<number> {
+    const { logs } = (await this.#connection.request('eth_capabilities', [])) as { logs: { oldestBlock: Hex } };
+    return Number(logs.oldestBlock);
+  }
+
   /** With `account`, returns only the holds from and to that account. */
   async activeHolds(account?: Hex): Promise<Hold[]> {
     let ids = await this.#readPages<bigint>('activeHolds(uint256, uint256) returns (uint256[])', ID_PAGE_SIZE);
     // Each hold takes a request, and any holder can create many. Events narrow the list, but need the chain's history.
-    if (account && ids.length > HOLDS_SCANNED_MAX) {
+    if (account && ids.length > HOLDS_SCANNED_MAX && (await this.oldestBlock()) <= 1) {
       const own = new Set<bigint>();
       for await (const log of this.#readEvents(HOLD_EVENT, 2, account)) own.add(BigInt(log.topics[1]));
       ids = ids.filter(id => own.has(id));
@@ -193,7 +201,7 @@ export class TokenState {
     return holds.filter(({ from, to }) => !account || [from, to].includes(account.toLowerCase()));
   }
 
-  /** Returns up to `count` payments, newest first. With `account`, returns only that account's payments. */
+  /** Returns up to `count` payments since `oldestBlock`, newest first. With `account`, returns only that account's payments. */
   async latestPayments(count: number, account?: Hex): Promise<Payment[]> {
     const payments: Payment[] = [];
     for await (const log of this.#readEvents(PAYMENT_EVENT, 1, account)) {
@@ -215,8 +223,9 @@ export class TokenState {
           [...prefix, null, party],
         ]
       : [prefix];
-    for (let last = Number(this.block), span = SPAN_FACTOR ** 2; last >= 0;) {
-      const first = Math.max(0, last - span + 1);
+    const oldest = await this.oldestBlock();
+    for (let last = Number(this.block), span = SPAN_FACTOR ** 2; last >= oldest;) {
+      const first = Math.max(oldest, last - span + 1);
       const range = { address, fromBlock: `0x${first.toString(16)}`, toBlock: `0x${last.toString(16)}` };
       const queries = filters.map(topics => this.#connection.request('eth_getLogs', [{ ...range, topics }]));
       const results = await Promise.all(queries).catch(error => (first === last ? Promise.reject(error) : undefined));

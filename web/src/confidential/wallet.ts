@@ -2,16 +2,24 @@
 // Copyright the Hanse authors
 // One account's confidential balance. The balance needs only the key and the token's current state. The wallet stores
 // just the notes in pending.ts, and takes the outcome of a spend from the state instead of the node's report.
-import { equalBytes } from '@noble/curves/abstract/utils';
-import { decrypt } from './decryption.ts';
+import { concatBytes, equalBytes } from '@noble/curves/abstract/utils';
+import { decrypt, decryptWithAny } from './decryption.ts';
 import { BUCKETS_PER_SPEND, ConfidentialError, creditOf, encodeContext, ENCRYPTED_AMOUNT_SIZE } from './formats.ts';
 import { ensure, refundOf, sum, toHex, uint64, type Context, type Hex } from './formats.ts';
 import type { SecretKey } from './keys.ts';
 import { describeSpend, Notes, remainderIdOf, type Note, type NoteStore, type PendingSpend } from './pending.ts';
-import { proveKey, proveTransfer, proveWithdrawal, type Spend } from './prover.ts';
+import { proveKey, proveReencryption, proveTransfer, proveWithdrawal, type Spend } from './prover.ts';
 import { createReceipt, type Receipt } from './receipts.ts';
 import { HOLD_EVENT, TokenState } from './token.ts';
-import type { Bucket, Connection, Decrypted, EncryptedPayment, Hold, SentTransaction } from './token.ts';
+import type {
+  Bucket,
+  Connection,
+  Decrypted,
+  EncryptedPayment,
+  Hold,
+  MaybeDecrypted,
+  SentTransaction,
+} from './token.ts';
 
 export interface SpendOptions {
   /** Keeps the note after a success, until `acknowledge`. Set this if the result can be lost on its way to the user. */
@@ -25,6 +33,14 @@ export interface HoldTerms {
   /** In Unix seconds. After this time, anyone may cancel the hold. */
   deadline: bigint;
   reference?: string;
+}
+
+export interface Funds {
+  /** The sum of all readable buckets, and the part of it that is encrypted for the current key. */
+  total: bigint;
+  spendable: bigint;
+  /** The number of buckets that none of the wallet's keys can read. Unless it is 0, `total` is incomplete. */
+  unreadable: number;
 }
 
 type Terms = Omit<Context, 'account' | 'counter' | 'epoch' | 'bucketIds'>;
@@ -49,17 +65,20 @@ export class Wallet {
   readonly account: Hex;
   readonly #connection: Connection;
   readonly #key: SecretKey;
+  readonly #keys: SecretKey[];
   readonly #store: NoteStore;
   #lastSpend: Promise<unknown> = Promise.resolve();
 
   /**
    * `connection` must sign as `account`, and the key's seed must not be that account's signing key. A transfer, hold or
    * withdrawal that throws is safe to repeat with the same `store`: it replaces the first, or throws `earlier_payment`.
+   * `earlierKeys` read what the account had before it replaced its key.
    */
-  constructor(connection: Connection, account: Hex, key: SecretKey, store: NoteStore) {
+  constructor(connection: Connection, account: Hex, key: SecretKey, store: NoteStore, earlierKeys: SecretKey[] = []) {
     this.#connection = connection;
     this.account = account.toLowerCase();
     this.#key = key;
+    this.#keys = [key, ...earlierKeys];
     this.#store = store;
   }
 
@@ -69,21 +88,65 @@ export class Wallet {
     return this.#connection.send('register(bytes32, bytes)', [toHex(this.#key.publicKey), toHex(proof)]);
   }
 
-  /** Returns the encrypted balance, without outgoing holds. Throws `not_registered` or `wrong_key`. */
+  /**
+   * Makes the wallet's key the account's key, unless it already is, and moves the buckets of the earlier keys to it.
+   * The account's current key must be among those, unless compliance has approved the new one. It is safe to repeat.
+   */
+  replaceKey(): Promise<void> {
+    return this.#enqueue(async () => {
+      const domain = await (await TokenState.latest(this.#connection)).domain();
+      const { key, counter } = await (await this.#stateForSpending(domain)).account(this.account);
+      ensure(key, 'not_registered', `${this.account} has not registered an encryption key with this token`);
+      if (!equalBytes(key, this.#key.publicKey)) {
+        const terms = encodeContext({ operation: 'replaceKey', account: this.account, counter });
+        const prove = (one: SecretKey): Hex => toHex(proveKey(domain, one, concatBytes(terms, this.#key.publicKey)));
+        const old = this.#keys.find(one => equalBytes(one.publicKey, key));
+        const values = [toHex(this.#key.publicKey), prove(this.#key), old ? prove(old) : '0x'];
+        await this.#connection.send('replaceKey(bytes32, bytes, bytes)', values);
+      }
+      for (const old of this.#keys.slice(1)) await this.#reencrypt(domain, old);
+    });
+  }
+
+  /** Returns the encrypted balance, without outgoing holds. Throws `not_registered`, or `wrong_key` unless it can read all. */
   async balance(state?: TokenState): Promise<bigint> {
-    return this.#total(await this.#buckets(state ?? (await TokenState.latest(this.#connection))));
+    const { total, unreadable } = await this.funds(state);
+    ensure(
+      unreadable === 0,
+      'wrong_key',
+      'part of the balance is encrypted for an earlier key; `funds` returns the rest',
+    );
+    return total;
+  }
+
+  /** Like `balance`, but counts the buckets that it cannot read instead of throwing. */
+  async funds(state?: TokenState): Promise<Funds> {
+    const buckets = await this.#buckets(state ?? (await TokenState.latest(this.#connection)));
+    const readable = buckets.flatMap(({ data, credits }) => decryptWithAny(this.#keys, 'owner', data, credits) ?? []);
+    return {
+      total: sum(readable.map(one => one.amount)),
+      spendable: sum(readable.filter(one => one.key === this.#key).map(one => one.amount)),
+      unreadable: buckets.length - readable.length,
+    };
   }
 
   /** Returns this account's active holds, both incoming and outgoing. */
-  async holds(state?: TokenState): Promise<Decrypted<Hold>[]> {
+  async holds(state?: TokenState): Promise<MaybeDecrypted<Hold>[]> {
     const holds = await (state ?? (await TokenState.latest(this.#connection))).activeHolds(this.account);
-    return holds.map(hold => this.decrypt(hold));
+    return holds.map(hold => this.tryDecrypt(hold));
   }
 
-  /** Adds the amount to a payment or hold that this account sent or receives. */
+  /** Adds the amount to a payment or hold that this account sent or receives. Throws `wrong_key`. */
   decrypt<Item extends EncryptedPayment>(item: Item): Decrypted<Item> {
+    const { amount } = this.tryDecrypt(item);
+    ensure(amount !== undefined, 'wrong_key', 'the encryption key cannot decrypt this amount');
+    return { ...item, amount };
+  }
+
+  /** Like `decrypt`, but leaves the amount undefined if it is encrypted for a key that the wallet lacks. */
+  tryDecrypt<Item extends EncryptedPayment>(item: Item): MaybeDecrypted<Item> {
     const bucket = item.from === this.account ? refundOf(item.ciphertext) : creditOf(item.ciphertext);
-    return { ...item, amount: decrypt(this.#key, 'owner', bucket) };
+    return { ...item, amount: decryptWithAny(this.#keys, 'owner', bucket)?.amount };
   }
 
   /** Moves public coins to the encrypted balance. The amount is public. A repeat deposits again. */
@@ -176,6 +239,34 @@ export class Wallet {
     return sum(buckets.map(bucket => decrypt(this.#key, 'owner', bucket.data, bucket.credits)));
   }
 
+  #encryptedFor(key: SecretKey, buckets: Bucket[]): Bucket[] {
+    return buckets.filter(({ data, credits }) => decryptWithAny(this.#keys, 'owner', data, credits)?.key === key);
+  }
+
+  async #reencrypt(domain: Uint8Array, key: SecretKey): Promise<void> {
+    const state = await TokenState.latest(this.#connection);
+    const { account } = this;
+    const [epoch, { counter }] = await Promise.all([state.auditorEpoch(), state.account(account)]);
+    const auditorKey = await state.auditorKey(epoch);
+    const left = this.#encryptedFor(key, await this.#buckets(state));
+    while (left.length > 0) {
+      const batch = left.splice(0, BUCKETS_PER_SPEND);
+      const bucketIds = batch.map(bucket => bucket.id);
+      const balance = sum(batch.map(({ data, credits }) => decrypt(key, 'owner', data, credits)));
+      const context = encodeContext({
+        operation: 'reencrypt',
+        account,
+        counterparty: account,
+        counter,
+        epoch,
+        bucketIds,
+      });
+      const spend = { domain, key, auditorKey, buckets: batch.map(bucket => bucket.data), balance, context };
+      const values = [toHex(key.publicKey), bucketIds, ...proveReencryption(spend, this.#key.publicKey)];
+      await this.#connection.send('reencrypt(bytes32, uint64[], bytes, bytes)', values);
+    }
+  }
+
   // The result is sorted by ID, so that its order reveals nothing.
   #largest(buckets: Bucket[]): Bucket[] {
     const values = new Map(buckets.map(bucket => [bucket, this.#total([bucket])]));
@@ -223,7 +314,7 @@ export class Wallet {
     const domain = await (await TokenState.latest(this.#connection)).domain();
     let state = await this.#stateForSpending(domain);
     let { counter } = await state.account(this.account);
-    const buckets = await this.#buckets(state);
+    const buckets = this.#encryptedFor(this.#key, await this.#buckets(state));
     const isCovered = buckets.length > 0 && amount <= this.#total(buckets);
     ensure(isCovered, 'insufficient_balance', 'the confidential balance is too small');
     if (buckets.some(bucket => bucket.isOpen)) await this.#connection.send('seal()', []);
@@ -232,7 +323,7 @@ export class Wallet {
       // The other spend could be an earlier attempt at this payment.
       const isUnchanged = (await state.account(this.account)).counter === counter;
       ensure(isUnchanged, 'unconfirmed', 'nothing was paid, because another client has just spent from the account');
-      const closed = (await state.buckets(this.account)).filter(bucket => !bucket.isOpen);
+      const closed = this.#encryptedFor(this.#key, await state.buckets(this.account)).filter(bucket => !bucket.isOpen);
       if (closed.length <= BUCKETS_PER_SPEND) return this.#prepare(state, domain, closed, amount, terms);
       const batch = this.#largest(closed);
       // Zero is a refresh, which must reach every bucket.

@@ -1,14 +1,17 @@
 <!-- SPDX-License-Identifier: Apache-2.0 -->
 <!-- Copyright the Hanse authors -->
 <script setup lang="ts">
+import { onUnmounted } from 'vue';
 import { RouterLink } from 'vue-router';
 import { link, setting, status } from '../api/node';
 import { account } from '../keys/accounts';
 import { t } from '../text/language';
 import OpenForm from '../wallet/OpenForm.vue';
 import ReceiptCheck from '../wallet/ReceiptCheck.vue';
-import { currentWallet, walletId } from '../wallet/session';
+import { currentWallet, lockAllWallets, walletId } from '../wallet/session';
 import WalletPanel from '../wallet/WalletPanel.vue';
+
+onUnmounted(lockAllWallets);
 </script>
 
 <template>

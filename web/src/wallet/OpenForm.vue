@@ -7,7 +7,7 @@ import ErrorNote from '../components/ErrorNote.vue';
 import FileField from '../components/FileField.vue';
 import TextField from '../components/TextField.vue';
 import { keystoreOf, newSecret } from '../keys/secrets';
-import { download } from '../text/files';
+import { download, readText } from '../text/files';
 import { visible } from '../text/format';
 import { t } from '../text/language';
 import { NButton } from '../ui';
@@ -16,11 +16,17 @@ import { openWallet, translated } from './session';
 const token = ref('');
 const password = ref('');
 const file = ref({ name: '', text: '' });
+const earlier = ref<{ name: string; text: string }[]>([]);
 const opening = useAction();
 const creating = useAction();
 
+async function takeEarlier(files: File[]): Promise<void> {
+  earlier.value = await Promise.all(files.map(async one => ({ name: one.name, text: await readText(one) })));
+}
+
+const keyFiles = (): string[] => [file.value, ...earlier.value].map(one => one.text);
 const open = (): Promise<void> =>
-  opening.run(() => translated(() => openWallet(token.value, file.value.text, password.value)));
+  opening.run(() => translated(() => openWallet(token.value, keyFiles(), password.value)));
 
 // A new key is only downloaded. Opening the file then shows that the user has saved it and knows its password.
 const create = (): Promise<void> =>
@@ -44,6 +50,8 @@ const create = (): Promise<void> =>
     <TextField v-model="token" :label="t('Token address', '代币地址')" hint="0x…" />
     <FileField :label="t('Encryption key file', '加密密钥文件')" :take="(text, name) => (file = { name, text })" />
     <p v-if="file.name" class="mono wraps">{{ visible(file.name) }}</p>
+    <FileField :label="t('Earlier keys (optional)', '旧密钥（可选）')" :open-all="takeEarlier" />
+    <p v-for="one in earlier" :key="one.name" class="mono wraps">{{ visible(one.name) }}</p>
     <TextField v-model="password" :label="t('Password', '密码')" type="password" />
     <div class="row">
       <NButton type="primary" attr-type="submit" :disabled="opening.isBusy">{{ t('Open wallet', '打开钱包') }}</NButton>

@@ -28,8 +28,9 @@ function useTokenQuery<Value>(read: (state: TokenState) => Promise<Value>): Quer
 const holds = useTokenQuery(state => props.wallet.holds(state));
 const payments = useTokenQuery(async state => {
   const latest = await state.latestPayments(PAYMENTS_SHOWN, props.wallet.account);
-  return latest.map(payment => props.wallet.decrypt(payment));
+  return latest.map(payment => props.wallet.tryDecrypt(payment));
 });
+const oldestBlock = useTokenQuery(state => state.oldestBlock());
 
 const canCancel = ({ settler, deadline }: Hold): boolean =>
   settler === props.wallet.account || Number(deadline) * 1000 < Date.now();
@@ -52,13 +53,24 @@ const saveReceipt = (transaction: string): Promise<void> =>
     <DataTable
       :label="t('Holds', '待结算款项')"
       :count="holds.value?.length"
-      :heads="['ID', t('From', '付款方'), t('To', '收款方'), t('Amount', '金额'), t('Deadline', '截止时间'), '']">
+      :heads="[
+        'ID',
+        t('From', '付款方'),
+        t('To', '收款方'),
+        t('Amount', '金额'),
+        t('Settler', '结算方'),
+        t('Deadline', '截止时间'),
+        t('Reference', '附言'),
+        '',
+      ]">
       <tr v-for="hold in holds.value" :key="String(hold.id)">
         <td>{{ hold.id }}</td>
         <td><AddressLink :address="hold.from" /></td>
         <td><AddressLink :address="hold.to" /></td>
         <td>{{ formatAmount(hold.amount, token) }}</td>
+        <td><AddressLink :address="hold.settler" /></td>
         <td>{{ formatDeadline(hold) }}</td>
+        <td class="wraps">{{ visible(hold.reference) }}</td>
         <td>
           <NButton v-if="canCancel(hold)" size="small" :disabled="!canSend" @click="emit('cancel', hold.id)">
             {{ t('Return to sender', '退回付款方') }}
@@ -98,6 +110,14 @@ const saveReceipt = (transaction: string): Promise<void> =>
         </td>
       </tr>
     </DataTable>
+    <p v-if="(oldestBlock.value ?? 0) > 1 && (payments.value?.length ?? 0) < PAYMENTS_SHOWN" class="note warning">
+      {{
+        t(
+          `The list may be incomplete, because this node has no blocks before ${oldestBlock.value}.`,
+          `本节点没有区块 ${oldestBlock.value} 之前的数据，列表可能不完整。`,
+        )
+      }}
+    </p>
     <p class="faint">
       {{ t('A receipt reveals one amount to anyone who has the file.', '持有付款凭证文件的任何人都能看到该笔金额。') }}
     </p>

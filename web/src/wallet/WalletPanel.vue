@@ -34,7 +34,7 @@ const balances = useQuery(
       const { wallet, connection } = props;
       const state = await TokenState.latest(connection);
       const { key } = await state.account(wallet.account);
-      return { visible: await state.publicBalance(wallet.account), hidden: key && (await wallet.balance(state)) };
+      return { visible: await state.publicBalance(wallet.account), hidden: key && (await wallet.funds(state)) };
     }),
   [],
   5_000,
@@ -77,6 +77,12 @@ const acknowledge = (counter: bigint): Promise<void> =>
     await pending.reload();
   });
 
+const moveOldFunds = (): Promise<void> =>
+  action.run(async () => {
+    await translated(() => props.wallet.replaceKey());
+    await balances.reload();
+  });
+
 function submit(): Promise<SentTransaction> {
   const amount = parseAmount(form.value.amount, props.token);
   if (operation.value === 'deposit') return props.wallet.deposit(amount);
@@ -95,24 +101,32 @@ function submit(): Promise<SentTransaction> {
     <dl class="figures">
       <div class="panel">
         <dt>{{ t('Confidential balance', '保密余额') }}</dt>
-        <dd>{{ balances.value.hidden === undefined ? '–' : formatAmount(balances.value.hidden, token) }}</dd>
+        <dd>{{ balances.value.hidden === undefined ? '–' : formatAmount(balances.value.hidden.total, token) }}</dd>
       </div>
       <div class="panel">
         <dt>{{ t('Public balance', '公开余额') }}</dt>
         <dd>{{ formatAmount(balances.value.visible, token) }}</dd>
       </div>
     </dl>
+    <p v-if="balances.value.hidden?.unreadable" class="note warning" role="status">
+      {{
+        t(
+          'The balance is incomplete, because part of it is encrypted for an earlier key. Open the wallet with that key too, or ask the auditor to recover the funds.',
+          '余额不完整：部分资金使用旧密钥加密。请同时使用旧密钥打开钱包，或请审计方恢复这部分资金。',
+        )
+      }}
+    </p>
+    <div v-if="balances.value.hidden && balances.value.hidden.spendable < balances.value.hidden.total">
+      <NButton :disabled="!canSend" @click="moveOldFunds">
+        {{ t('Move old funds to the current key', '将旧资金转至当前密钥') }}
+      </NButton>
+    </div>
     <PendingSpends v-if="pending.value && !action.isBusy" :spends="pending.value" @acknowledge="acknowledge" />
     <section class="panel">
       <template v-if="balances.value.hidden === undefined">
         <h2>{{ t('Register', '注册') }}</h2>
         <p>
-          {{
-            t(
-              'Register the key to receive confidential payments. An account cannot change its key afterwards.',
-              '注册密钥后即可接收保密付款。账户注册后无法更换密钥。',
-            )
-          }}
+          {{ t('Register the key to receive confidential payments.', '注册密钥后即可接收保密付款。') }}
         </p>
         <div>
           <NButton type="primary" :disabled="!canSend" @click="run(() => wallet.register())">

@@ -16,6 +16,7 @@ const ERRORS = entriesOf(
     'AlreadyRegistered(address account)',
     'AuditorRequired()',
     'EnforcedPause()',
+    'KeyNotApproved(bytes32 key)',
     'NotAdmitted(address account)',
     'NotSettler(address caller)',
     'PoolFull(uint256 available)',

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// The wallets that are open in this tab. Their keys are only in memory, and outlive a visit to another page.
+// The wallets that are open in this tab. Their keys are only in memory, until the user leaves the wallet's page.
 import { computed, shallowReactive } from 'vue';
 import { parseAddress } from '../abi/values';
 import { group } from '../api/node';
@@ -36,6 +36,7 @@ const CHINESE_ERRORS: Record<ErrorCode, string> = {
 };
 
 const wallets = shallowReactive(new Map<string, OpenWallet>());
+let visit = 0;
 export const walletId = computed(() => `${group.value} ${account.value?.address}`);
 export const currentWallet = computed(() => wallets.get(walletId.value));
 
@@ -60,12 +61,7 @@ export async function readToken(typed: string): Promise<Token> {
   return { address, symbol, decimals };
 }
 
-/** Opens the signing account's wallet. Throws if the account has registered another key. */
-export async function openWallet(tokenAddress: string, keyFile: string, password: string): Promise<void> {
-  const id = walletId.value;
-  const owner = account.value!.address;
-  const connection = connect(parseAddress(tokenAddress), owner);
-  const token = await readToken(tokenAddress);
+async function openKey(keyFile: string, password: string, owner: string): Promise<SecretKey> {
   if (!keyFile.trim().startsWith('{'))
     throw new Error(t('Choose an encrypted key file in JSON format.', '请选择 JSON 格式的加密密钥文件。'));
   const seed = await secretIn(keyFile, password);
@@ -76,15 +72,32 @@ export async function openWallet(tokenAddress: string, keyFile: string, password
         '这是该账户的签名私钥，请使用单独的加密密钥文件。',
       ),
     );
+  return new SecretKey(fromHex(seed));
+}
+
+/** Opens the signing account's wallet with its key file, and any earlier ones. Throws if the account has another key. */
+export async function openWallet(tokenAddress: string, keyFiles: string[], password: string): Promise<void> {
+  const id = walletId.value;
+  const ownVisit = visit;
+  const owner = account.value!.address;
+  const connection = connect(parseAddress(tokenAddress), owner);
+  const token = await readToken(tokenAddress);
+  const [key, ...earlierKeys] = await Promise.all(keyFiles.map(file => openKey(file, password, owner)));
   await loadProver();
-  const wallet = new Wallet(connection, owner, new SecretKey(fromHex(seed)), localStorageNotes);
+  const wallet = new Wallet(connection, owner, key, localStorageNotes, earlierKeys);
   const state = await TokenState.latest(connection);
-  if ((await state.account(owner)).key) await wallet.balance(state);
-  wallets.set(id, { wallet, connection, token });
+  if ((await state.account(owner)).key) await wallet.funds(state);
+  if (visit === ownVisit) wallets.set(id, { wallet, connection, token });
 }
 
 export function lockWallet(): void {
   wallets.delete(walletId.value);
+}
+
+/** Also discards a wallet that is still being opened. */
+export function lockAllWallets(): void {
+  visit++;
+  wallets.clear();
 }
 
 /** Converts whole tokens, such as "12.50", to base units. */
@@ -101,5 +114,7 @@ export function parseAmount(typed: string, { decimals }: Token): bigint {
   );
 }
 
-export const formatAmount = (amount: bigint, { symbol, decimals }: Token): string =>
-  `${decimal(amount, decimals)} ${visible(symbol).slice(0, 16)}`;
+export function formatAmount(amount: bigint | undefined, { symbol, decimals }: Token): string {
+  if (amount === undefined) return t('Unreadable: needs an earlier key', '无法读取：需要旧密钥');
+  return `${decimal(amount, decimals)} ${visible(symbol).slice(0, 16)}`;
+}

@@ -251,6 +251,12 @@ contract ConfidentialTokenTest is Fixture {
         vm.assertEq(client.balanceOf(bob), 320);
     }
 
+    function test_AFrozenSettlerCannotCancelBeforeTheDeadline() public {
+        send(holding(300));
+        token.setFrozen(settler, true, "");
+        rejects(settler, abi.encodeCall(Token.cancel, (1)), FROZEN);
+    }
+
     function test_PagesAreClamped() public view {
         vm.assertEq(token.registeredAccounts(1, type(uint256).max).length, 3);
         vm.assertEq(token.registeredAccounts(1, 2).length, 2);

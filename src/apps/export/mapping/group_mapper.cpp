@@ -295,15 +295,20 @@ MappingOptions without_unrequested_tables(MappingOptions options, std::span<cons
   return options;
 }
 
-// The amounts in a payment table are added up without a filter, so the table must never mix tokens.
+// The amounts in a payment table are added up without a filter, so the table must never mix tokens or accounts.
 Result<void> check_tokens_are_unchanged(const Plan& plan, std::span<const Cursor> cursors) {
-  for (const PaymentTable& table : plan.payment_tables)
+  for (const PaymentTable& table : plan.payment_tables) {
+    const Address account = table.is_audited ? table.options.account.value_or(table.token) : table.token;
     for (const Cursor& cursor : cursors)
-      for (const auto& [name, stored] : cursor.selection.contracts)
-        if (stored.tables.contains(table.name) &&
-            (name != selection_name(table.options) || !stored.scope.addresses.contains(table.token)))
-          return fail(Code::bad_config, "the table {} was not created for the token {}; give [token.{}] another name",
-                      table.name, to_hex0x(table.token), printable(table.options.name));
+      for (const auto& [name, stored] : cursor.selection.contracts) {
+        if (!stored.tables.contains(table.name)) continue;
+        const bool has_token = name == selection_name(table.options) && stored.scope.addresses.contains(table.token);
+        if (has_token && stored.scope.addresses.contains(account)) continue;
+        return fail(Code::bad_config, "the table {} was not created for the {} {}; give [token.{}] another name",
+                    table.name, has_token ? "account" : "token", to_hex0x(has_token ? account : table.token),
+                    printable(table.options.name));
+      }
+  }
   return {};
 }
 

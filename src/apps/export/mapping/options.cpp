@@ -8,9 +8,11 @@
 #include "apps/export/mapping/names.hpp"
 #include "apps/export/mapping/plan.hpp"
 #include "base/config_list.hpp"
+#include "base/hex.hpp"
 #include "base/split.hpp"
 #include "base/text_encoding.hpp"
 #include "codec/abi_json.hpp"
+#include "protocol/checksum_address.hpp"
 
 namespace hanse::exporter {
 namespace {
@@ -90,6 +92,19 @@ Result<ContractOptions> read_contract(ConfigFile& file, const std::string& secti
   return contract;
 }
 
+Result<std::optional<Address>> read_token_account(ConfigFile& file, const std::string& section) {
+  const auto text = file.find(section, "account");
+  const auto invalid = [&](std::string_view why) { return std::unexpected(file.error_at(section, "account", why)); };
+  if (text.has_value() != file.find(section, "account_keys").has_value())
+    return invalid("set both account and account_keys, or neither");
+  if (!text) return std::nullopt;
+  if (file.find(section, "auditor_keys")) return invalid("cannot be combined with auditor_keys; use two sections");
+  const auto account = fixed_from_hex<Address::kSize>(*text);
+  if (!account) return invalid("expected 0x and 40 hex digits");
+  if (const std::string error = wrong_checksum(*text); !error.empty()) return invalid(error);
+  return *account;
+}
+
 Result<TokenOptions> read_token_section(ConfigFile& file, const std::string& section,
                                         const std::filesystem::path& directory) {
   TokenOptions token{.name = section.substr(kTokenPrefix.size())};
@@ -98,16 +113,18 @@ Result<TokenOptions> read_token_section(ConfigFile& file, const std::string& sec
     return std::unexpected(file.error_at(section, "address", "expected one address; give each token its own section"));
   token.address = addresses[0];
   token.from_block = TRY(read_from_block(file, section));
-  const auto keys = TRY(read_list(file, section, "auditor_keys", ListItems::names));
+  token.account = TRY(read_token_account(file, section));
+  token.lists_unreadable = TRY(file.flag_or(section, "list_unreadable", false));
+  const auto keys = TRY(read_list(file, section, token.keys_option(), ListItems::names));
   auto passwords = TRY(read_list(file, section, "password_file", ListItems::names));
   if (keys.empty() && !passwords.empty())
-    return std::unexpected(file.error_at(section, "password_file", "applies only with auditor_keys"));
+    return std::unexpected(file.error_at(section, "password_file", "applies only with auditor_keys or account_keys"));
   if (passwords.size() == 1) passwords = std::vector(keys.size(), passwords[0]);
   if (passwords.size() != keys.size())
     return std::unexpected(
-        file.error_at(section, "password_file", "expected one file for all auditor_keys, or one for each key"));
+        file.error_at(section, "password_file", "expected one file for all keys, or one for each key"));
   for (std::size_t i = 0; i < keys.size(); ++i)
-    token.auditor_keys.push_back({directory / keys[i], directory / passwords[i]});
+    token.key_files.push_back({directory / keys[i], directory / passwords[i]});
   return token;
 }
 
@@ -118,11 +135,11 @@ std::string TokenOptions::payments_table() const {
 }
 
 std::string TokenOptions::audited_table() const {
-  return mapping::table_name(mapping::snake_case(name) + "_audited_payments");
+  return mapping::table_name(mapping::snake_case(name) + (account ? "_own_payments" : "_audited_payments"));
 }
 
-bool MappingOptions::has_auditor_keys() const {
-  return std::ranges::any_of(tokens, [](const TokenOptions& token) { return !token.auditor_keys.empty(); });
+bool MappingOptions::has_keys() const {
+  return std::ranges::any_of(tokens, [](const TokenOptions& token) { return !token.key_files.empty(); });
 }
 
 Result<MappingOptions> read_mapping_options(ConfigFile& file, const std::string& directory) {

@@ -40,7 +40,7 @@ struct ContractOptions {
   std::optional<std::vector<std::string>> methods;
 };
 
-struct AuditorKeyFile {
+struct KeyFile {
   std::string path;
   std::string password_file;
 };
@@ -53,11 +53,14 @@ struct TokenOptions {
   std::string name;
   std::string address;
   std::optional<BlockNumber> from_block;  // The default is the export's first block.
-  std::vector<AuditorKeyFile> auditor_keys;
+  std::vector<KeyFile> key_files;         // The auditor's, or those of `account`.
+  std::optional<Address> account;         // If set, only its payments are decrypted.
+  bool lists_unreadable = false;  // A payment that no key decrypts gets a row without an amount, instead of an error.
   Decrypt decrypt;  // If there are keys, the caller sets this before it creates a mapper.
 
   std::string payments_table() const;
   std::string audited_table() const;  // exists only if there are keys
+  std::string_view keys_option() const { return account ? "account_keys" : "auditor_keys"; }
 };
 
 struct MappingOptions {
@@ -66,7 +69,7 @@ struct MappingOptions {
   std::set<std::string> implied_tables;  // the fixed tables that the file does not mention
   std::vector<TokenOptions> tokens;
 
-  bool has_auditor_keys() const;
+  bool has_keys() const;
 };
 
 // Reads the sections and the ABI files, whose paths are relative to `directory`. In [tables] it reads only the keys of

@@ -27,6 +27,11 @@ Result<bool> decode_token_event(Decoder& decoder, const LogEntry& log) {
   return fail(Code::bad_config, "its event {} cannot be decoded ({})", decoder.declaration().name, name_of(outcome));
 }
 
+bool is_party(const PaymentTable& table, const Address& from, const Address& to) {
+  const std::optional<Address>& account = table.options.account;
+  return !table.is_audited || !account || from == account || to == account;
+}
+
 }  // namespace
 
 PaymentTables::PaymentTables(std::vector<PaymentTable> entries, Suite suite)
@@ -89,7 +94,7 @@ PaymentTables::BlockPayments PaymentTables::find_payments(const SourceBlock& blo
         if (!decoded)
           return fail(decoded.error(), "[token.{}] address does not name a supported ERC-20 token: in block {}, {}",
                       printable(entry.options.name), block.number, decoded.error().text);
-        if (!decoded->has_value()) continue;
+        if (!decoded->has_value() || !is_party(entry, (*decoded)->from, (*decoded)->to)) continue;
         Payment& payment = payments.emplace_back(std::move(**decoded));
         payment.table = table;
         payment.transaction = transaction;
@@ -130,11 +135,13 @@ Result<void> PaymentTables::prepare(std::span<const SourceBlock> blocks, const F
   const BlockPayments& payments = prepared_.at(next.number);
   if (!payments) return pass(payments);
   for (const Payment& payment : *payments) {
-    if (payment.amount) continue;
+    const TokenOptions& token = entries_[payment.table].options;
+    if (payment.amount || token.lists_unreadable) continue;
     return fail(Code::bad_config,
-                "[token.{}] auditor_keys lacks the key of auditor epoch {}, so transaction {} in block {} cannot be "
-                "decrypted; add that epoch's key file, and run the command again",
-                printable(entries_[payment.table].options.name), payment.epoch,
+                "[token.{}] {} lacks {}, so transaction {} in block {} cannot be decrypted; add that key file, and run "
+                "the command again. If it is lost, set list_unreadable = yes to export such payments without an amount",
+                printable(token.name), token.keys_option(),
+                token.account ? "one of the account's keys" : fmt::format("the key of auditor epoch {}", payment.epoch),
                 to_hex0x(std::get<GroupBlock>(next.content).transactions[payment.transaction].hash), next.number);
   }
   return {};
@@ -146,12 +153,13 @@ void PaymentTables::add_block(const SourceBlock& block, Batch& batch) {
   CHECK(!prepared.empty() && prepared.mapped().has_value());
   const auto& content = std::get<GroupBlock>(block.content);
   for (const Payment& payment : *prepared.mapped()) {
-    CHECK(payment.amount.has_value());
     const TransactionContext tx{block.number, block_time_of(block), static_cast<std::int64_t>(payment.transaction),
                                 content.transactions[payment.transaction], content.receipts[payment.transaction]};
     const LogContext log{tx, payment.log_index, tx.receipt.logs[payment.position]};
     RowWriter row(batch.rows_of(tables_[payment.table]), log);
-    row.context(log).literal(payment.kind).hex(payment.from).hex(payment.to).decimal(*payment.amount);
+    row.context(log).literal(payment.kind).hex(payment.from).hex(payment.to);
+    if (payment.amount) row.decimal(*payment.amount);
+    else row.null().mark_lossy();
     row.text_or_null(payment.reference).end_with_lossy_flag();
   }
 }

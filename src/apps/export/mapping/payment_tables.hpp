@@ -3,7 +3,8 @@
 // The tables of [token.NAME]: a token's payments with their references, as any member sees them and as the auditor
 // does. The auditor's table has one row for each change of ownership. It omits the Transfer events to and from the
 // token's own address, which only move an owner's coins between the public and the encrypted balance, or repeat a
-// seizure. The columns and these rules must never change.
+// seizure. An account's own table has those of these rows in which it is a party. The columns and these rules must
+// never change.
 //
 // Decryption is slow and can fail, so prepare() does it for many blocks together, before add_block() writes any row.
 #pragma once

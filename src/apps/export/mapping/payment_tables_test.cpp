@@ -36,7 +36,7 @@ class PaymentExport : public testing::Test {
   }
 
   void set_keys(const std::set<std::uint8_t>& epochs) {
-    options.tokens[0].auditor_keys = {{"key", "password"}};
+    options.tokens[0].key_files = {{"key", "password"}};
     options.tokens[0].decrypt = [this, epochs](std::span<const BytesView> ciphertexts) -> Result<DecryptedAmounts> {
       decrypted_counts.push_back(ciphertexts.size());
       DecryptedAmounts amounts(ciphertexts.size());
@@ -129,6 +129,26 @@ TEST_F(PaymentExport, StopsBeforeTheFirstBlockOfAMissingKeyAndResumesThere) {
   EXPECT_EQ(decrypted_counts, (std::vector<std::size_t>{4, 3}));
 }
 
+TEST_F(PaymentExport, ListsUnreadablePaymentsWithoutAnAmountIfAskedTo) {
+  add_block({confidential_log(1, 2, 1, 11), confidential_log(1, 2, 2, 12)});
+  set_keys({2});
+  options.tokens[0].lists_unreadable = true;
+  EXPECT_EQ(run(), "");
+  EXPECT_EQ(rows["cash_audited_payments"], (Lines{"0.0 confidential 1>2 null INV", "0.1 confidential 1>2 12 INV"}));
+}
+
+TEST_F(PaymentExport, AnAccountGetsOnlyItsOwnPaymentsAndItsTableNeverChangesOwner) {
+  add_block({transfer_log(0, 1, 100), transfer_log(0, 3, 7), transfer_log(1, kCash, 90), confidential_log(1, 2, 1, 30),
+             confidential_log(3, 2, 9, 4), confidential_log(2, 1, 1, 5)});
+  set_keys({1});
+  options.tokens[0].account = test_address(1);
+  EXPECT_EQ(run(), "");
+  EXPECT_EQ(rows["cash_own_payments"],
+            (Lines{"0.0 public 0>1 100 null", "0.3 confidential 1>2 30 INV", "0.5 confidential 2>1 5 INV"}));
+  options.tokens[0].account = test_address(2);
+  EXPECT_TRUE(run().contains("was not created for the account"));
+}
+
 TEST_F(PaymentExport, DecryptsNothingTwiceWhileAnotherTableIsBackfilled) {
   set_keys({1});
   add_block({confidential_log(1, 2, 1, 10), transfer_log(1, 2, 3, kOtherCash)});
@@ -152,7 +172,7 @@ TEST_F(PaymentExport, RejectsNewKeysIfTheEarlierBlocksArePruned) {
 TEST_F(PaymentExport, FillsTheGapWhenTheKeysReturn) {
   for (const bool has_keys : {true, false}) {
     if (has_keys) set_keys({1});
-    else options.tokens[0].auditor_keys.clear();
+    else options.tokens[0].key_files.clear();
     add_block({confidential_log(1, 2, 1, 10)});
     EXPECT_EQ(run(), "");
   }
@@ -194,6 +214,9 @@ TEST(TokenSection, PairsKeysWithPasswordsAndExplainsMistakes) {
       {address + "auditor_keys = a, /b\npassword_file = p, q", "/d/a /d/p; /b /d/q; "},
       {address + "auditor_keys = a", "expected one file for all"},
       {address + "auditor_keys = a, b, c\npassword_file = p, q", "expected one file for all"},
+      {address + "account_keys = a\npassword_file = p", "set both account and account_keys"},
+      {address + "account = bank\naccount_keys = a\npassword_file = p", "expected 0x and 40 hex digits"},
+      {address + "account = bank\naccount_keys = a\nauditor_keys = b", "cannot be combined"},
       {address + "password_file = p", "only with auditor_keys"},
       {address + "[token.CASH]\n" + address, "cash_payments, which belongs to another section"},
       {address + "[token.-]\n" + address, "needs a name"},
@@ -206,8 +229,7 @@ TEST(TokenSection, PairsKeysWithPasswordsAndExplainsMistakes) {
     const auto options = read_mapping_options(file, "/d");
     std::string actual = options ? "" : options.error().text;
     if (options)
-      for (const auto& [key, password] : options->tokens[0].auditor_keys)
-        actual += fmt::format("{} {}; ", key, password);
+      for (const auto& [key, password] : options->tokens[0].key_files) actual += fmt::format("{} {}; ", key, password);
     EXPECT_TRUE(actual.contains(expected)) << actual;
   }
 }

@@ -158,8 +158,9 @@ class Planner {
     auto& [scope, tables] = plan_.selection.contracts[selection_name(options)];
     scope.from_block = options.from_block.value_or(plan_.selection.from_block);
     TRY(add_address(options.address, suite_, scope));
+    if (options.account) scope.addresses.insert(*options.account);  // The stored scope then shows a change.
     for (const bool is_audited : {false, true}) {
-      if (is_audited && options.auditor_keys.empty()) continue;
+      if (is_audited && options.key_files.empty()) continue;
       const std::string name = is_audited ? options.audited_table() : options.payments_table();
       if (!used_names_.insert(name).second)
         return fail(Code::bad_config, "needs the table {}, which belongs to another section; rename one", name);

@@ -22,9 +22,10 @@ constexpr std::size_t kPaymentsPerThreadMin = 8;
 
 Result<AuditorKeys> open_auditor_keys(const TokenOptions& token) {
   AuditorKeys keys;
-  for (const auto& [path, password_file] : token.auditor_keys) {
+  for (const auto& [path, password_file] : token.key_files) {
     const auto key = wallet::load_key(path, password_file);
-    if (!key) return fail(Code::bad_config, "[token.{}] auditor_keys: {}", printable(token.name), key.error().text);
+    if (!key)
+      return fail(Code::bad_config, "[token.{}] {}: {}", printable(token.name), token.keys_option(), key.error().text);
     keys.push_back(*key);
   }
   return keys;
@@ -32,24 +33,28 @@ Result<AuditorKeys> open_auditor_keys(const TokenOptions& token) {
 
 // Tries each key, starting with the one that worked last. A wrong key cannot yield a wrong amount, because the
 // commitments fix the amount, so the configuration does not have to say which key belongs to which epoch.
-std::optional<std::uint64_t> decrypt_with_any_key(const AuditorKeys& keys, BytesView ciphertext, std::size_t& current) {
+std::optional<std::uint64_t> decrypt_with_any_key(const AuditorKeys& keys, confidential::Reader reader,
+                                                  BytesView ciphertext, std::size_t& current) {
   if (ciphertext.size() != confidential::EncryptedAmount::kSize) return std::nullopt;
-  const confidential::Bucket bucket = confidential::credit_of(confidential::EncryptedAmount::of(ciphertext));
+  const auto encrypted = confidential::EncryptedAmount::of(ciphertext);
   for (std::size_t attempt = 0; attempt < keys.size(); ++attempt) {
-    if (const auto amount = confidential::decrypt(keys[current], confidential::Reader::auditor, bucket, 1))
-      return *amount;
+    auto amount = confidential::decrypt(keys[current], reader, confidential::credit_of(encrypted), 1);
+    if (!amount && reader == confidential::Reader::owner)
+      amount = confidential::decrypt(keys[current], reader, confidential::refund_of(encrypted), 1);
+    if (amount) return *amount;
     current = (current + 1) % keys.size();
   }
   return std::nullopt;
 }
 
-DecryptedAmounts decrypt_in_parallel(const AuditorKeys& keys, std::span<const BytesView> ciphertexts) {
+DecryptedAmounts decrypt_in_parallel(const AuditorKeys& keys, confidential::Reader reader,
+                                     std::span<const BytesView> ciphertexts) {
   DecryptedAmounts amounts(ciphertexts.size());
   std::atomic<std::size_t> next = 0;
   const auto work = [&] {
     std::size_t current_key = 0;
     for (std::size_t i = next++; i < ciphertexts.size(); i = next++)
-      amounts[i] = decrypt_with_any_key(keys, ciphertexts[i], current_key);
+      amounts[i] = decrypt_with_any_key(keys, reader, ciphertexts[i], current_key);
   };
   const std::size_t thread_count = std::min(core_count(), ciphertexts.size() / kPaymentsPerThreadMin);
   std::vector<std::jthread> helpers;
@@ -84,12 +89,13 @@ Decrypt make_decrypt(const TokenOptions& token) {
   const auto keys = std::make_shared<AuditorKeys>();
   return [token, keys](std::span<const BytesView> ciphertexts) -> Result<DecryptedAmounts> {
     if (keys->empty()) *keys = TRY(open_auditor_keys(token));
-    return decrypt_in_parallel(*keys, ciphertexts);
+    const auto reader = token.account ? confidential::Reader::owner : confidential::Reader::auditor;
+    return decrypt_in_parallel(*keys, reader, ciphertexts);
   };
 }
 
 Result<void> prepare_decryption(const ExportConfig& config) {
-  if (!config.source.mapping.has_auditor_keys()) return {};
+  if (!config.source.mapping.has_keys()) return {};
   if (!config.sink.local_path.empty()) TRY(check_destination_is_private(config.sink.local_path));
   restrict_new_files();
   for (const TokenOptions& token : config.source.mapping.tokens)

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// Decrypts confidential payments with the auditor's key files, and keeps the results from other users of the machine.
+// Decrypts confidential payments with an auditor's or an account's key files, and keeps the results from other
+// users of the machine.
 #pragma once
 
 #include "apps/export/service/config.hpp"

@@ -69,7 +69,7 @@ Result<SourceConfig> read_group_config(ConfigFile& file, const std::string& dire
   config.group = options;
   config.mapping = TRY(read_mapping_options(file, directory));
   for (TokenOptions& token : config.mapping.tokens)
-    if (!token.auditor_keys.empty()) token.decrypt = make_decrypt(token);
+    if (!token.key_files.empty()) token.decrypt = make_decrypt(token);
   config.user_tables = TRY(read_user_table_options(file));
   config.open = [options] { return open_group_source(options); };
   if (options.archive.empty()) config.is_syncing = [options] { return is_node_syncing(options); };

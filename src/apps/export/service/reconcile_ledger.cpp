@@ -7,6 +7,7 @@
 #include <thread>
 
 #include "access/sdk/client.hpp"
+#include "apps/export/mapping/group_mapper.hpp"
 #include "apps/export/service/balance_reader.hpp"
 #include "apps/export/service/config.hpp"
 #include "apps/export/service/cursor.hpp"
@@ -94,7 +95,7 @@ class ExportLedger final : public reconcile::Ledger {
   reconcile::LedgerDescription description() const override {
     reconcile::LedgerDescription description;
     description.name = sink_ ? config_.sink.description : config_.source.description;
-    description.has_decrypted_amounts = config_.source.mapping.has_auditor_keys();
+    description.has_decrypted_amounts = config_.source.mapping.has_keys();
     description.genesis = to_hex0x(ledger_.genesis);
     if (const auto& group = config_.source.group; group && group->archive.empty()) {
       description.url = group->server();
@@ -450,6 +451,11 @@ Result<std::unique_ptr<reconcile::Ledger>> open_ledger(ConfigFile& rules, const 
     config = TRY(load_export_config(std::filesystem::path(directory) / *path, node));
   else config.source = TRY(read_source_config(rules, directory, node));
   TRY(rules.check_all_read());
+  // A report lists a payment without an amount as unreadable, so a missing key need not hide the other payments.
+  if (SourceConfig& source = config.source; !config.sink.open && source.mapping.has_keys()) {
+    for (TokenOptions& token : source.mapping.tokens) token.lists_unreadable = true;
+    source.make_mapper = std::bind_front(make_group_mapper, source.mapping);
+  }
   return open_ledger(std::move(config));
 }
 

@@ -19,7 +19,7 @@ bool is_stopped_contract(const Error& error) {
 Result<void> check_token(const SourceConfig& source, client::GroupClient& group, const TokenOptions& token) {
   const auto address = fixed_from_hex<Address::kSize>(token.address);
   if (!address) return {};  // The mapper reports this.
-  const bool is_audited = !token.auditor_keys.empty();
+  const bool is_audited = !token.key_files.empty();
   // Of the standard tokens, only an ERC-20 token has allowance().
   const std::string_view function = is_audited ? "auditorEpoch()" : "allowance(address,address)";
   const auto output =
