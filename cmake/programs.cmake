@@ -16,6 +16,7 @@ target_link_libraries(hanse PRIVATE $<$<CONFIG:Release>:PkgConfig::jemalloc> mod
 # id would also stand for the symbols, which packages leave out and in which two builds of a commit may differ.
 set_target_properties(hanse PROPERTIES LINKER_LANGUAGE CXX BUILD_RPATH "$ORIGIN/../lib/hanse")
 target_link_options(hanse PRIVATE -Wl,--disable-new-dtags -Wl,--build-id=none)
+target_link_options(hanse PRIVATE LINKER:--export-dynamic-symbol=EVP_md2)   # src/program/hanse_main.cpp says why
 target_link_options(hanse PRIVATE $<$<CONFIG:Release>:LINKER:--gc-sections>)
 if(CMAKE_SYSTEM_PROCESSOR STREQUAL "x86_64")   # Debian 12's linker packs them for no other
   target_link_options(hanse PRIVATE LINKER:-z,pack-relative-relocs)

@@ -13,6 +13,7 @@ import subprocess
 from typing import NamedTuple
 
 import kit
+import private_openssl
 
 ROOT = pathlib.Path(__file__).resolve().parent.parent
 PROGRAM = ROOT / "build" / os.environ.get("HANSE_PRESET", "release") / "hanse"
@@ -161,5 +162,6 @@ def stage_service(folder: pathlib.Path) -> None:
 def stage_libraries(folder: pathlib.Path, machine: Machine) -> None:
     """Beside the program, which looks there first; for systems that are not the Debian that it was built on."""
     for name, file in libraries(machine).items():
-        write(folder / "lib/hanse" / name, file.read_bytes())
+        write(folder / "lib/hanse" / private_openssl.private_name(name), private_openssl.rename(file.read_bytes()))
+    write(folder / "bin/hanse", private_openssl.rename((folder / "bin/hanse").read_bytes()), runs=True)
     write(folder / "share/doc/hanse/LICENSE", (ROOT / "LICENSE").read_bytes())

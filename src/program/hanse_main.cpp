@@ -6,6 +6,11 @@
 #include "computing/trace_process/serve.hpp"
 #include "keys/device/pkcs11_pin.hpp"
 
+// The libldap of RHEL 9, which its libpq needs, imports this function only to recognise MD2. With this definition it
+// also loads alongside an OpenSSL that was built without MD2, as most others are.
+// NOLINTNEXTLINE(readability-identifier-naming): the name is OpenSSL's.
+extern "C" [[gnu::visibility("default")]] const void* EVP_md2() { return nullptr; }
+
 int main(int argc, char** argv) {
   using namespace hanse::cli;
   if (argc == 2 && argv[1] == hanse::trace_process::kArgument) return hanse::trace_process::serve();

@@ -174,7 +174,7 @@ const ways = {
     if (!version.trim().endsWith(`.${commit}`)) throw new Error(`built ${version} from ${commit}`);
     console.log(`pip built ${version}`);
     // Another folder, the same bytes; a package of sources that were changed cannot be the same.
-    run('tar', '-xzf', packageOf('.tar.gz'), '-C', home, '--strip-components=1', '--wildcards', '*/libexec/hanse');
+    run('tar', '-xzf', packageOf('.tar.gz'), '-C', home, '--strip-components=1', '--wildcards', '*/libexec/hanse', '*/lib/hanse/*');
     const packaged = join(home, 'libexec/hanse');
     if (run(packaged, '--version') === version) run('cmp', program, packaged);
   },

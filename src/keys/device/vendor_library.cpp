@@ -34,9 +34,7 @@ Result<void*> load_vendor_library(const std::string& path) {
   if (const std::string bundled = bundled_library_directory();
       !bundled.empty() && std::filesystem::exists(path, ignored))
     reason += fmt::format(
-        ". If it needs a newer version of a library in {}, delete that copy (libcrypto together with libssl) so that "
-        "Hanse uses the system's",
-        bundled);
+        ". If it needs a newer version of a library in {}, delete that copy so that Hanse uses the system's", bundled);
   return fail(Code::io, "cannot load the device library: {}", reason);
 }
 
