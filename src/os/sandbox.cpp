@@ -31,6 +31,9 @@ constexpr const char* kLauncher = "/usr/bin/nice";
 constexpr auto kCheckInterval = std::chrono::milliseconds(100);
 // RLIMIT_NPROC bounds a burst between two checks. It counts all threads of the user, so it leaves room for others.
 constexpr std::size_t kSpareThreadCount = 1024;
+constexpr std::string_view kUnreadableMemoryNote =
+    "note: the sandbox denied chmod, chown or utimensat, because the node may not read the calling process's memory; "
+    "set kernel.yama.ptrace_scope to 1 (0 for daemons), and allow process_vm_readv\n";
 
 bool restrict_files(std::vector<std::string> paths) {
   paths.insert(paths.end(), {"/bin", "/lib", "/lib64", "/usr/bin", "/usr/lib", "/usr/lib64", "/etc/ld.so.cache",
@@ -76,8 +79,13 @@ Result<FileDescriptor> confine_thread(const AccessRules& access) {
     return fail(Code::not_supported, "cannot drop privileges: {}", std::strerror(errno));
   if (!restrict_access(access)) return fail(Code::not_supported, "Landlock failed: {}", std::strerror(errno));
   FileDescriptor listener = filter_system_calls();
+  if (!listener && errno == EBUSY)
+    return fail(Code::not_supported,
+                "the host or the container already intercepts system calls, and Linux allows only one seccomp "
+                "listener; on WSL 2, set networkingMode=nat in .wslconfig");
   if (!listener)
-    return fail(Code::not_supported, "seccomp() failed ({}); a systemd unit must list it in SystemCallFilter",
+    return fail(Code::not_supported,
+                "seccomp() failed ({}); a systemd unit's SystemCallFilter or a container's profile must allow it",
                 std::strerror(errno));
   return listener;
 }
@@ -218,7 +226,8 @@ Result<void> Sandbox::spawn(const SandboxPlan& plan) {
   while (spawned.wait_for(std::chrono::seconds(0)) != std::future_status::ready) {
     pollfd waiting{.fd = listener_.get(), .events = POLLIN};
     if (::poll(&waiting, 1, 10) <= 0 || (waiting.revents & POLLIN) == 0) continue;
-    respond_to_system_call(listener_.get(), {});
+    SandboxState unused{SandboxGroups(0)};
+    respond_to_system_call(listener_.get(), {}, unused);
     break;
   }
   const Result<pid_t> child = spawned.get();
@@ -229,6 +238,7 @@ Result<void> Sandbox::spawn(const SandboxPlan& plan) {
 
 void Sandbox::supervise(const SandboxPlan& plan) const {
   const SandboxExtent extent = extent_of(pid_, plan);
+  SandboxState state{SandboxGroups(pid_)};
   GroupMeter meter(pid_);
   bool was_exceeded = false;
   for (auto next_check = std::chrono::steady_clock::now() + kCheckInterval;;) {
@@ -236,7 +246,10 @@ void Sandbox::supervise(const SandboxPlan& plan) const {
         {{.fd = listener_.get(), .events = POLLIN}, {.fd = stop_event_.get(), .events = POLLIN}}};
     ::poll(events.data(), events.size(), kCheckInterval.count());
     if (events[1].revents != 0 || (events[0].revents & POLLHUP) != 0) return;
-    if ((events[0].revents & POLLIN) != 0) respond_to_system_call(listener_.get(), extent);
+    const bool was_noted = state.was_memory_unreadable;
+    if ((events[0].revents & POLLIN) != 0) respond_to_system_call(listener_.get(), extent, state);
+    if (state.was_memory_unreadable && !was_noted)
+      std::ignore = write_and_sync(log_.get(), kUnreadableMemoryNote, plan.log_file);
     if (std::chrono::steady_clock::now() < next_check) continue;
     next_check = std::chrono::steady_clock::now() + kCheckInterval;
     const GroupUsage usage = meter.measure();

@@ -44,7 +44,8 @@ struct SandboxPlan {
 std::vector<std::string> system_paths();
 
 // Runs untrusted code. The code can use only the listed files and ports, and cannot signal, trace or inspect a process
-// outside its own sandbox. Its processes form one process group, which they cannot leave.
+// outside its own sandbox. Its processes form one process group, which they cannot leave; the groups that they
+// create are emulated (sandbox_groups.hpp).
 //
 // A thread responds to their system calls (sandbox_calls.hpp) and checks the limits ten times per second. If a limit
 // is exceeded, the thread kills the processes and appends the reason to the log.

@@ -37,7 +37,6 @@ constexpr std::uint32_t kArchitecture = AUDIT_ARCH_AARCH64;
 // Later calls, such as fchmodat2 and setxattrat, appear not to exist. This also excludes the x32 interface.
 constexpr std::uint32_t kLastKnownCall = 450;
 constexpr std::uint32_t kDeny = SECCOMP_RET_ERRNO | EPERM, kAbsent = SECCOMP_RET_ERRNO | ENOSYS;
-constexpr std::uint32_t kSucceedWithoutEffect = SECCOMP_RET_ERRNO;
 constexpr std::uint32_t kSocketTypeMask = 0xf;
 
 // True if the low 32 bits of an argument, masked, equal the value.
@@ -87,8 +86,15 @@ class CallFilter {
   FileDescriptor install() {
     code_.push_back(BPF_STMT(BPF_RET | BPF_K, SECCOMP_RET_ALLOW));
     const sock_fprog program{static_cast<unsigned short>(code_.size()), code_.data()};
-    return FileDescriptor(
-        static_cast<int>(::syscall(SYS_seccomp, SECCOMP_SET_MODE_FILTER, SECCOMP_FILTER_FLAG_NEW_LISTENER, &program)));
+    const auto install_with = [&](unsigned long flags) {
+      return FileDescriptor(static_cast<int>(
+          ::syscall(SYS_seccomp, SECCOMP_SET_MODE_FILTER, SECCOMP_FILTER_FLAG_NEW_LISTENER | flags, &program)));
+    };
+    // Once the supervisor has received a call, a signal must not interrupt or repeat it. A kernel with a backport of
+    // Landlock may lack this flag.
+    FileDescriptor listener = install_with(SECCOMP_FILTER_FLAG_WAIT_KILLABLE_RECV);
+    if (listener || errno != EINVAL) return listener;
+    return install_with(0);
   }
 
  private:
@@ -113,11 +119,10 @@ void add_process_rules(CallFilter& filter) {
   filter.add({SYS_clone3, SYS_pidfd_open, SYS_pidfd_getfd, SYS_pidfd_send_signal, SYS_io_uring_setup}, kAbsent);
   filter.add({SYS_clone}, SECCOMP_RET_ALLOW, {{0, 0, CLONE_NEWUSER | CLONE_PARENT}});
   filter.add({SYS_clone}, kDeny);
-  filter.add({SYS_setsid}, kSucceedWithoutEffect);
   filter.add({SYS_prlimit64}, SECCOMP_RET_ALLOW, {{0, 0}});
   filter.add({SYS_kill, SYS_tkill, SYS_tgkill, SYS_rt_sigqueueinfo, SYS_rt_tgsigqueueinfo, SYS_prlimit64,
               SYS_sched_setaffinity, SYS_sched_setparam, SYS_sched_setscheduler, SYS_sched_setattr, SYS_setpriority,
-              SYS_setpgid},
+              SYS_setpgid, SYS_setsid},
              SECCOMP_RET_USER_NOTIF);
   // The owner of a file receives SIGIO, and a lease blocks other processes that open the file.
   for (const std::uint32_t command : {F_SETOWN, F_SETOWN_EX, F_SETLEASE})
@@ -142,6 +147,9 @@ void add_file_rules(CallFilter& filter) {
   restrict_open(SYS_openat, 2);
   filter.add({SYS_openat2}, kAbsent);
   filter.add({SYS_truncate, SYS_inotify_add_watch, SYS_fanotify_init}, kDeny);
+  // The kernel answers a shell's `test -r`. A signal can interrupt a call that waits for the supervisor, and dash would
+  // take that failure for "false" whenever a background job ends.
+  filter.add({SYS_faccessat2}, SECCOMP_RET_ALLOW, {{3, AT_EACCESS, AT_EACCESS}});
   for (const MetadataCall& call : kMetadataCalls) {
     if (call.change == MetadataCall::Change::none)
       filter.add({call.number}, SECCOMP_RET_ALLOW, {{call.value(), 0, R_OK | W_OK}});
@@ -176,6 +184,12 @@ bool read_callers_memory(const seccomp_notif& request, std::uint64_t address, vo
   // NOLINTNEXTLINE(performance-no-int-to-ptr): the address belongs to another process.
   const iovec remote{reinterpret_cast<void*>(address), size};
   return ::process_vm_readv(static_cast<pid_t>(request.pid), &local, 1, &remote, 1, 0) == static_cast<ssize_t>(size);
+}
+
+// The kernel checks the permission before the address.
+bool is_memory_unreadable(const seccomp_notif& request) {
+  char byte = 0;
+  return !read_callers_memory(request, 0, &byte, 1) && (errno == EPERM || errno == ENOSYS);
 }
 
 // A read that crosses into an unmapped page fails as a whole, so each piece stays within one page.
@@ -255,6 +269,28 @@ int check_target(const seccomp_data& call, pid_t group) {
   return target_group == group ? 0 : EPERM;
 }
 
+// Returns the errno value of a call that this process has carried out or denied, or nothing to let the kernel continue.
+// That is safe only if the decision depends on registers, which the caller cannot change meanwhile.
+std::optional<int> handle_call(const seccomp_notif& request, const SandboxExtent& extent, SandboxState& state) {
+  const auto caller = static_cast<pid_t>(request.pid);
+  const auto argument = [&](int index) { return static_cast<int>(request.data.args[index]); };
+  if (request.data.nr == SYS_setpgid && extent.group == 0) return std::nullopt;
+  if (request.data.nr == SYS_setpgid) return state.groups.join(caller, argument(0), argument(1));
+  if (request.data.nr == SYS_setsid) return state.groups.join(caller, 0, 0);
+  if (request.data.nr == SYS_kill)
+    if (const auto result = state.groups.signal_group(caller, argument(0), argument(1))) return result;
+  const auto* const metadata = std::ranges::find(kMetadataCalls, request.data.nr, &MetadataCall::number);
+  const bool is_about_file = metadata != std::end(kMetadataCalls);
+  if (is_about_file && metadata->change != MetadataCall::Change::none) {
+    const int result = change_metadata(request, *metadata, extent);
+    if (result != 0 && is_memory_unreadable(request)) state.was_memory_unreadable = true;
+    return result;
+  }
+  const int denial =
+      is_about_file ? check_access(request, *metadata, extent) : check_target(request.data, extent.group);
+  return denial == 0 ? std::nullopt : std::optional(denial);
+}
+
 }  // namespace
 
 FileDescriptor filter_system_calls() {
@@ -266,22 +302,12 @@ FileDescriptor filter_system_calls() {
   return filter.install();
 }
 
-// Letting a call continue is safe only if the decision depends on registers, which the caller cannot change meanwhile.
-void respond_to_system_call(int listener, const SandboxExtent& extent) {
+void respond_to_system_call(int listener, const SandboxExtent& extent, SandboxState& state) {
   seccomp_notif request{};
   if (::ioctl(listener, SECCOMP_IOCTL_NOTIF_RECV, &request) != 0) return;  // A signal has interrupted the call.
   seccomp_notif_resp response{.id = request.id};
-  const auto* const metadata = std::ranges::find(kMetadataCalls, request.data.nr, &MetadataCall::number);
-  const bool is_about_file = metadata != std::end(kMetadataCalls);
-  if (is_about_file && metadata->change != MetadataCall::Change::none) {
-    response.error = -change_metadata(request, *metadata, extent);
-  } else if (request.data.nr == SYS_setpgid) {
-    if (extent.group == 0) response.flags = SECCOMP_USER_NOTIF_FLAG_CONTINUE;
-  } else {
-    response.error =
-        is_about_file ? -check_access(request, *metadata, extent) : -check_target(request.data, extent.group);
-    if (response.error == 0) response.flags = SECCOMP_USER_NOTIF_FLAG_CONTINUE;
-  }
+  if (const auto result = handle_call(request, extent, state)) response.error = -*result;
+  else response.flags = SECCOMP_USER_NOTIF_FLAG_CONTINUE;
   ::ioctl(listener, SECCOMP_IOCTL_NOTIF_SEND, &response);
 }
 

@@ -12,6 +12,7 @@
 #include <vector>
 
 #include "os/file_descriptor.hpp"
+#include "os/sandbox_groups.hpp"
 
 namespace hanse {
 
@@ -25,7 +26,13 @@ struct SandboxExtent {
   std::vector<std::filesystem::path> readable, writable, directories;
 };
 
+// What the supervisor remembers between calls.
+struct SandboxState {
+  SandboxGroups groups;
+  bool was_memory_unreadable = false;  // A change of metadata failed because the kernel hid the call's arguments.
+};
+
 // Responds to one waiting call. Call it only if the listener is readable.
-void respond_to_system_call(int listener, const SandboxExtent& extent);
+void respond_to_system_call(int listener, const SandboxExtent& extent, SandboxState& state);
 
 }  // namespace hanse

@@ -3,9 +3,15 @@
 #include "os/sandbox.hpp"
 
 #include <gtest/gtest.h>
+#include <linux/filter.h>
+#include <linux/seccomp.h>
 #include <netinet/in.h>
+#include <sys/prctl.h>
 #include <sys/stat.h>
+#include <sys/syscall.h>
 #include <sys/wait.h>
+
+#include <array>
 
 #include "base/temporary_folder.hpp"
 #include "os/files.hpp"
@@ -45,6 +51,22 @@ TEST(Sandbox, EndsAProgramAtEachLimit) {
                    .value()
                    .succeeded);
   EXPECT_EQ(run_script("sleep 60", {.timeout = std::chrono::seconds(1)}).error().code, Code::timeout);
+}
+
+// Calls `body` in a thread whose host has a seccomp filter of its own, which denies process_vm_readv() as Yama can.
+void run_on_filtered_host(unsigned long flags, const std::function<void()>& body) {
+  std::thread([&] {
+    std::array<sock_filter, 4> code{{BPF_STMT(BPF_LD | BPF_W | BPF_ABS, offsetof(seccomp_data, nr)),
+                                     BPF_JUMP(BPF_JMP | BPF_JEQ | BPF_K, SYS_process_vm_readv, 0, 1),
+                                     BPF_STMT(BPF_RET | BPF_K, SECCOMP_RET_ERRNO | EPERM),
+                                     BPF_STMT(BPF_RET | BPF_K, SECCOMP_RET_ALLOW)}};
+    const sock_fprog program{code.size(), code.data()};
+    ASSERT_EQ(::prctl(PR_SET_NO_NEW_PRIVS, 1, 0, 0, 0), 0);
+    const auto result = static_cast<int>(::syscall(SYS_seccomp, SECCOMP_SET_MODE_FILTER, flags, &program));
+    ASSERT_GE(result, 0);
+    const FileDescriptor listener(flags == 0 ? -1 : result);
+    body();
+  }).join();
 }
 
 class UntrustedCode : public testing::Test {
@@ -101,7 +123,9 @@ TEST_F(UntrustedCode, CannotReadOrChangeOtherFiles) {
         "perl -e 'truncate(q(../own.key), 0) or die $!'"})
     expect_denied(command);
   run("ln ../own.key hard");
-  EXPECT_EQ(run("test -r ../own.key; echo $?; test -w /bin/sh; echo $?; test -r /bin/sh -a -w .; echo $?"),
+  // Unlike the shell's built-in test, the program calls access(), as git does before it opens a file.
+  EXPECT_EQ(run("enable -n test; "
+                "test -r ../own.key; echo $?; test -w /bin/sh; echo $?; test -r /bin/sh -a -w .; echo $?"),
             "1\n1\n0\n");
   ::stat(key_.c_str(), &after);
   EXPECT_EQ(std::tie(after.st_mode, after.st_uid, after.st_mtime, after.st_nlink, after.st_size),
@@ -118,6 +142,43 @@ TEST_F(UntrustedCode, CannotReachAnotherProcess) {
       expect_denied(fmt::format("P={}; {}", other, command));
   neighbour.reset();
   for (const pid_t other : {plain, sandboxed}) EXPECT_EQ(WTERMSIG(kill_and_reap(other)), SIGKILL);
+}
+
+TEST_F(UntrustedCode, SignalsOnlyTheGroupThatItCreated) {
+  // cat ends only if the signal also reaches the grandchild, which is an orphan by then.
+  EXPECT_EQ(run("timeout 1 sh -c 'sleep 100; true' | cat; echo ${PIPESTATUS[@]}"), "124 0\n");
+  EXPECT_EQ(run("mkfifo ready; setsid sh -c 'sleep 100 & echo > ready; wait' > >(cat; echo closed > ready) & "
+                "read < ready; kill -- -$!; wait $!; echo $?; cat ready"),
+            "143\nclosed\n");
+  EXPECT_EQ(run("setsid true; kill 0; echo survived"), "");
+}
+
+TEST_F(UntrustedCode, CannotSignalAnotherGroupByJoiningIt) {
+  const pid_t other = spawn_process({.argv = {"sleep", "60"}, .has_own_process_group = true}).value();
+  EXPECT_EQ(run(fmt::format("perl -e '$SIG{{TERM}} = q(IGNORE); setpgrp({0}, 0) and die; setpgrp(0, {0}) or die; "
+                            "print kill(q(TERM), -{0}, 0)'",
+                            other)),
+            "2");
+  EXPECT_EQ(WTERMSIG(kill_and_reap(other)), SIGKILL);
+}
+
+TEST_F(UntrustedCode, TestsFilesCorrectlyWhileBackgroundJobsEnd) {
+  EXPECT_EQ(run("sh -c 'for job in $(seq 50); do sleep 0.002 & for i in $(seq 100); do "
+                "[ -r /bin/sh ] || echo unreadable; done; wait; done'"),
+            "");
+}
+
+TEST_F(UntrustedCode, NamesTheSettingThatHidesItsArguments) {
+  EXPECT_FALSE(run("chmod 644 ../own.key").contains("ptrace_scope"));
+  run_on_filtered_host(0, [this] { EXPECT_TRUE(run(": > tool; chmod +x tool").contains("kernel.yama.ptrace_scope")); });
+}
+
+TEST_F(UntrustedCode, NamesAnotherListenerAsTheCause) {
+  run_on_filtered_host(SECCOMP_FILTER_FLAG_NEW_LISTENER, [] {
+    const auto supported = Sandbox::check_support();
+    ASSERT_FALSE(supported);
+    EXPECT_TRUE(supported.error().text.contains("already intercepts")) << supported.error().text;
+  });
 }
 
 TEST_F(UntrustedCode, ConnectsOnlyToTheListedPorts) {
