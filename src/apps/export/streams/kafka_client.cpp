@@ -3,6 +3,11 @@
 #include "apps/export/streams/kafka_client.hpp"
 
 #include <array>
+#include <cstdlib>
+#include <filesystem>
+
+#include "base/lower_case.hpp"
+#include "os/transfer.hpp"
 
 namespace hanse::exporter {
 namespace {
@@ -61,6 +66,19 @@ Code classify_kafka_error(rd_kafka_resp_err_t code) {
 
 }  // namespace
 
+// librdkafka otherwise uses the default paths of its OpenSSL, which may have been built for another distribution.
+KafkaProperties system_ca_properties(const KafkaProperties& overrides, const std::string& root) {
+  const auto protocol = overrides.find("security.protocol");
+  if (protocol == overrides.end() || !in_lower_case(protocol->second).ends_with("ssl")) return {};
+  if (overrides.contains("ssl.ca.location") || overrides.contains("ssl.ca.pem")) return {};
+  for (const char* variable : {"SSL_CERT_FILE", "SSL_CERT_DIR"})
+    if (const char* value = std::getenv(variable); value != nullptr && *value != '\0') return {};
+  if (std::error_code absent; std::filesystem::exists(root + "usr/lib/ssl/certs", absent)) return {};  // Debian's paths
+  const auto bundle = find_ca_bundle(root);
+  if (!bundle) return {};
+  return {{"ssl.ca.location", *bundle}};
+}
+
 Result<std::unique_ptr<KafkaClient>> KafkaClient::create(const KafkaOptions& options, KafkaRole role) {
   TRY(kafka_api().status());
   std::unique_ptr<KafkaClient> client(new KafkaClient(options));
@@ -73,7 +91,8 @@ Result<void> KafkaClient::start(KafkaRole role) {
   const KafkaProperties overrides = TRY(load_client_properties(options_));
   Handle<rd_kafka_conf_t> config(api_.rd_kafka_conf_new(), api_.rd_kafka_conf_destroy);
   std::array<char, 512> reason{};
-  for (const KafkaProperties& properties : {default_client_properties(options_, role), overrides}) {
+  for (const KafkaProperties& properties :
+       {default_client_properties(options_, role), system_ca_properties(overrides, "/"), overrides}) {
     for (const auto& [name, value] : properties) {
       if (api_.rd_kafka_conf_set(config.get(), name.c_str(), value.c_str(), reason.data(), reason.size()) != 0)
         return fail(Code::bad_config, "invalid Kafka client property: {}", printable(reason.data()));

@@ -15,6 +15,10 @@ constexpr std::size_t kKafkaMessageBytesMin = 1'000'000;
 // Returns the user's client properties, including those in the properties file.
 Result<KafkaProperties> load_client_properties(const KafkaOptions& options);
 
+// Returns the property that names the CAs of the system at `root`, which ends with a slash. Returns none without TLS,
+// if the user's properties or the environment name CAs, or if OpenSSL finds them itself.
+KafkaProperties system_ca_properties(const KafkaProperties& overrides, const std::string& root);
+
 enum class KafkaRole : std::uint8_t { producer, transactional_producer, committed_consumer, uncommitted_consumer };
 
 struct KafkaTopic {

@@ -28,6 +28,24 @@ TEST(KafkaOptions, RejectSecretsAndUnsafeSettings) {
     EXPECT_EQ(error_code(kafka_options_from(line)), Code::bad_config) << line;
 }
 
+TEST(KafkaOptions, TrustTheSystemsCasUnlessOthersAreNamed) {
+  const TemporaryFolder folder("kafka");
+  const std::string root = folder.path() / "", bundle = root + "etc/ssl/ca-bundle.pem";
+  std::filesystem::create_directories(root + "etc/ssl");
+  ASSERT_TRUE(write_small_file(bundle, "", kPublicMode));
+  const KafkaProperties::value_type tls("security.protocol", "SASL_SSL");
+  ::unsetenv("SSL_CERT_FILE");
+  ::setenv("SSL_CERT_DIR", "/certs", 1);
+  EXPECT_TRUE(system_ca_properties({tls}, root).empty());
+  ::unsetenv("SSL_CERT_DIR");
+  EXPECT_EQ(system_ca_properties({tls}, root), (KafkaProperties{{"ssl.ca.location", bundle}}));
+  EXPECT_TRUE(system_ca_properties({}, root).empty());
+  for (const char* name : {"ssl.ca.location", "ssl.ca.pem"})
+    EXPECT_TRUE(system_ca_properties({tls, {name, "own"}}, root).empty()) << name;
+  std::filesystem::create_directories(root + "usr/lib/ssl/certs");
+  EXPECT_TRUE(system_ca_properties({tls}, root).empty());
+}
+
 struct KafkaSinkTest : testing::Test {
   void SetUp() override {
     const char* brokers = std::getenv("HANSE_TEST_KAFKA");
