@@ -15,6 +15,30 @@
 namespace hanse::reconcile {
 namespace {
 
+// The old and the current name of each zone that browsers report by its old name. Debian 13 and Ubuntu 24.04 install
+// only the current names, and an old tzdata package lacks the newest.
+constexpr std::pair<std::string_view, std::string_view> kRenamedZones[] = {
+    {"Africa/Asmera", "Africa/Asmara"},
+    {"America/Buenos_Aires", "America/Argentina/Buenos_Aires"},
+    {"America/Catamarca", "America/Argentina/Catamarca"},
+    {"America/Coral_Harbour", "America/Atikokan"},
+    {"America/Cordoba", "America/Argentina/Cordoba"},
+    {"America/Godthab", "America/Nuuk"},
+    {"America/Indianapolis", "America/Indiana/Indianapolis"},
+    {"America/Jujuy", "America/Argentina/Jujuy"},
+    {"America/Louisville", "America/Kentucky/Louisville"},
+    {"America/Mendoza", "America/Argentina/Mendoza"},
+    {"Asia/Calcutta", "Asia/Kolkata"},
+    {"Asia/Katmandu", "Asia/Kathmandu"},
+    {"Asia/Rangoon", "Asia/Yangon"},
+    {"Asia/Saigon", "Asia/Ho_Chi_Minh"},
+    {"Atlantic/Faeroe", "Atlantic/Faroe"},
+    {"Europe/Kiev", "Europe/Kyiv"},
+    {"Pacific/Enderbury", "Pacific/Kanton"},
+    {"Pacific/Ponape", "Pacific/Pohnpei"},
+    {"Pacific/Truk", "Pacific/Chuuk"},
+};
+
 // Loads by path, because the library gives a special meaning to names such as localtime and libc:UTC.
 bool load_installed_zone(std::string_view name, absl::TimeZone& zone) {
   consume(name, "right/");  // These files count leap seconds, and block times do not.
@@ -23,6 +47,14 @@ bool load_installed_zone(std::string_view name, absl::TimeZone& zone) {
   const std::string path = fmt::format("{}/{}", directory ? directory : "/usr/share/zoneinfo", name);
   std::error_code error;
   return absl::LoadTimeZone(std::filesystem::absolute(path, error).string(), &zone);
+}
+
+bool load_renamed_zone(std::string_view name, absl::TimeZone& zone) {
+  for (const auto& [old_name, current_name] : kRenamedZones) {
+    if (name == old_name) return load_installed_zone(current_name, zone);
+    if (name == current_name) return load_installed_zone(old_name, zone);
+  }
+  return false;
 }
 
 void write_digits(std::string& text, std::size_t start, std::size_t count, std::int64_t value) {
@@ -54,7 +86,7 @@ Result<TimeZone> TimeZone::load(const std::string& name) {
     return zone;
   }
   absl::TimeZone rules;
-  if (!load_installed_zone(name, rules))
+  if (!load_installed_zone(name, rules) && !load_renamed_zone(name, rules))
     return fail(Code::bad_config,
                 "unknown time zone \"{}\"; use an offset such as +08:00, or a name such as Asia/Shanghai from the "
                 "tzdata package",

@@ -5,6 +5,7 @@
 #include "apps/reconcile/values/format_survey.hpp"
 #include "apps/reconcile/values/text.hpp"
 #include "base/prng.hpp"
+#include "base/temporary_folder.hpp"
 
 namespace hanse::reconcile {
 namespace {
@@ -120,6 +121,21 @@ TEST(TimeZone, HandlesClockChanges) {
   EXPECT_EQ(span("America/Sao_Paulo", "2018-11-04"), "2018-11-04T03:00 for 1380 min");  // Midnight was skipped.
   EXPECT_EQ(span("+05:45", "2024-01-01"), "2023-12-31T18:15 for 1440 min");
   EXPECT_EQ(span("right/Europe/Berlin", "2100-03-28"), "2100-03-27T23:00 for 1380 min");
+}
+
+TEST(TimeZone, IsFoundUnderItsOldOrItsCurrentName) {
+  const TemporaryFolder zones("zones");
+  for (const auto& [from, to] : {std::pair("Asia/Kolkata", "Asia/Kolkata"), {"Europe/Kyiv", "Europe/Kiev"}}) {
+    std::filesystem::create_directory((zones.path() / to).parent_path());
+    std::filesystem::copy_file(std::filesystem::path("/usr/share/zoneinfo") / from, zones.path() / to);
+  }
+  ::setenv("TZDIR", zones.path().c_str(), 1);
+  const auto india = TimeZone::load("Asia/Calcutta"), ukraine = TimeZone::load("Europe/Kyiv");
+  const auto absent = TimeZone::load("Asia/Saigon");
+  ::unsetenv("TZDIR");
+  EXPECT_EQ(india.value().offset_at(0), 330 * kMinuteMs);
+  EXPECT_EQ(ukraine.value().offset_at(0), 3 * kHourMs);
+  EXPECT_FALSE(absent);
 }
 
 TEST(TimeZone, AcceptsOnlyInstalledZones) {
