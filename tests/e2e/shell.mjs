@@ -29,6 +29,11 @@ contract Points {
     for (uint i = 0; i < keys.length; i++) table.insert(Entry(keys[i], new string[](1)));
   }
 }
+contract Vintage {
+  uint8 public decimals = 0;
+  bytes32 public symbol = "OLD";
+  mapping(address => uint) public balanceOf;
+}
 contract Vault {
   error OverLimit(uint limit);
   event Taken(address indexed to, uint amount, string memo);
@@ -51,7 +56,7 @@ contract Desk {
 function compileContracts() {
   const settings = { outputSelection: { '*': { '*': ['abi', 'evm.bytecode.object'] } } };
   const { contracts } = runSolc({ language: 'Solidity', sources: { source: { content: kSource } }, settings });
-  for (const name of ['Points', 'Vault', 'Desk']) writeFileSync(`${name}.json`, JSON.stringify(contracts.source[name]));
+  for (const name of ['Points', 'Vintage', 'Vault', 'Desk']) writeFileSync(`${name}.json`, JSON.stringify(contracts.source[name]));
 }
 
 function runScript(input, ...args) {
@@ -90,6 +95,9 @@ async function checkPayments(chain) {
   assert.equal(lastResult('deploy Points.json 10000 --value 2gwei\nbalance Points').base_units, '2000000000');
   assert.deepEqual(lastResult(`transfer test1 12.5 --token Points\ncall Points balanceOf ${accounts[1].address}`).values, ['1250']);
   assert.equal(chain.run('balance', '--token', 'Points'), '87.5 PTS\n');
+  lastResult('deploy Vintage.json');
+  assert.equal(chain.run('balance', '--token', 'Vintage'), '0 OLD\n');
+  chain.run('contract', 'remove', 'Vintage');
   expectOutput(1, /returned false/, 'transfer', 'test1', '100', '--token', 'Points');
   expectOutput(1, /only 2 decimal places/, 'transfer', 'test1', '0.001', '--token', 'Points');
   expectOutput(1, /not an ERC-20 token/, 'transfer', 'test1', '1', '--token', recipient);

@@ -31,6 +31,14 @@ struct TokenContract {
   Currency currency{"ether", kEtherDecimals};
 };
 
+// The symbol is optional, and some early tokens return bytes32 instead of a string.
+std::string query_symbol(const Profile& profile, const std::string& contract) {
+  if (const auto text = call_for_value(profile, contract, "symbol()(string)")) return *text;
+  const std::string word = call_for_value(profile, contract, "symbol()(bytes32)").value_or("");
+  const Bytes bytes = from_hex(word).value_or(Bytes());
+  return {bytes.begin(), std::ranges::find(bytes, 0)};
+}
+
 // Guessing the decimals could send the wrong amount, so they are required although ERC-20 makes them optional.
 Result<TokenContract> find_token(const Profile& profile, const std::string& token) {
   if (token.empty()) return TokenContract();
@@ -40,8 +48,7 @@ Result<TokenContract> find_token(const Profile& profile, const std::string& toke
   if (!count)
     return fail(Code::bad_request, "{} is not an ERC-20 token with decimals(): {}", token,
                 decimals ? *decimals : decimals.error().text);
-  return TokenContract{
-      address, {call_for_value(profile, address, "symbol()(string)").value_or(""), static_cast<unsigned>(*count)}};
+  return TokenContract{address, {query_symbol(profile, address), static_cast<unsigned>(*count)}};
 }
 
 Result<U256> query_coins(const Profile& profile, GroupClient& group, const Address& account) {
