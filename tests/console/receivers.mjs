@@ -103,8 +103,15 @@ async function retriesEachReceiver(url) {
   });
 }
 
+// A development chain keeps its database in memory.
+async function samplesNoDisk(url) {
+  await until('there is a sample', 30_000, async () => (await api(url, 'samples')).items.length);
+  assert.equal((await api(url, 'samples')).items[0].disk_free_bytes, null);
+}
+
 export const run = () => withDev(async ({ url }) => {
   await sendsMail(url);
   await signsForRobots(url);
   await retriesEachReceiver(url);
+  await samplesNoDisk(url);
 });

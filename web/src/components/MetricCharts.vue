@@ -55,6 +55,8 @@ const charts = computed(() =>
     ] as const
   )
     .filter(([name]) => props.only?.includes(name) ?? true)
+    // A database in memory has no disk.
+    .filter(([name]) => name !== 'disk_free_bytes' || samples.value!.some(one => typeof one[name] === 'number'))
     .map(([name, title, format]) => ({
       name,
       title,

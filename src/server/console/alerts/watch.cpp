@@ -177,12 +177,15 @@ Result<void> Watch::for_each_row(std::string_view statement, const std::function
 
 void Watch::save_sample(const std::string& group, const Series& rates) {
   const auto sum = [&](std::string_view metric) { return number_or_null(sum_of(rates, of_group(metric, group))); };
+  // A database that is not on a local disk leaves the disk's gauges at zero.
+  const bool has_disk = sum_of(rates, of_group("hanse_store_bytes", group)).value_or(0) > 0 ||
+                        sum_of(rates, of_group("hanse_disk_free_bytes", group)).value_or(0) > 0;
   const std::int64_t now_s = wall_ms() / 1000;
   save("INSERT OR REPLACE INTO samples VALUES (?1, ?2, ?3, ?4, ?5, ?6, ?7 * 60, ?8, ?9, ?10, ?11)",
        {group, now_s, sum("hanse_transactions_total"), number_or_null(latency_ms_of(rates, group)),
         sum("hanse_pending_transactions"), sum("hanse_peers"), sum("hanse_view_changes_total"),
         number_or_null(sum_of(rates, kCpuSeries)), number_or_null(sum_of(rates, kMemorySeries)),
-        sum("hanse_disk_free_bytes"), sum("hanse_peer_bytes_total")});
+        has_disk ? sum("hanse_disk_free_bytes") : Json(), sum("hanse_peer_bytes_total")});
   save(fmt::format("INSERT OR REPLACE INTO hourly_samples SELECT ledger, {} FROM samples WHERE ledger = ?1 AND at_s >= "
                    "(SELECT coalesce(max(at_s), 0) / ?2 * ?2 FROM hourly_samples WHERE ledger = ?1 AND at_s <= ?3) "
                    "GROUP BY at_s / ?2",
