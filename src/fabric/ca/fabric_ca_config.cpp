@@ -103,6 +103,11 @@ std::vector<std::string> warnings_for(const FlatYaml& yaml) {
         "signing.default.usage is not imported; enrolment certificates allow only digital signatures");
   if (!yaml.text("cafiles").empty() || yaml.text("cacount", "0") != "0")
     warnings.emplace_back("only the server's default CA is imported; import each other CA from its own directory");
+  for (const char* path :
+       {"signing.default.expiry", "signing.profiles.tls.expiry", "signing.profiles.ca.expiry", "crl.expiry"})
+    if (const std::int64_t seconds = parse_duration_s(yaml.text(path, "1h")).value_or(0); seconds % kHourS != 0)
+      warnings.push_back(fmt::format("{} is rounded up from {} to {}h, because ca.ini counts whole hours", path,
+                                     printable(yaml.text(path)), (seconds / kHourS) + 1));
   if (yaml.flag("cors.enabled")) warnings.emplace_back("CORS is not supported");
   return warnings;
 }
@@ -122,6 +127,7 @@ Result<FabricConfig> parse_fabric_config(std::string_view saved) {
   config.keystore = yaml.text("bccsp.sw.filekeystore.keystore", "msp/keystore");
   config.database_file = yaml.text("db.datasource", "fabric-ca-server.db");
   config.tls_certificate_file = yaml.text("tls.certfile", "tls-cert.pem");
+  config.expects_tls_certificate = yaml.flag("tls.enabled") || !yaml.text("tls.certfile").empty();
   config.tls_key_file = yaml.text("tls.keyfile", "tls-key.pem");
   if (in_lower_case(yaml.text("tls.clientauth.type")).starts_with("require")) {
     config.client_ca_files = split_list(yaml.text("tls.clientauth.certfiles"));

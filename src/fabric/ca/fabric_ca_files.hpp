@@ -15,6 +15,7 @@ struct FabricConfig {
   Settings settings;
   std::string certificate_file, key_file, chain_file, keystore, database_file;
   std::string tls_certificate_file, tls_key_file;
+  bool expects_tls_certificate = false;      // The file enables TLS or names a certificate.
   std::vector<std::string> client_ca_files;  // Set only if clients need a certificate.
   std::vector<std::string> warnings;         // One for each setting that Hanse does not take over.
 };

@@ -36,7 +36,10 @@ TEST(CaImport, TheConfigurationIsTranslated) {
       (Settings{
           .name = "old", .port = 8054, .hosts = {"a", "b"}, .allows_identity_removal = true, .enrollment_hours = 2}));
   EXPECT_EQ(config.certificate_file, "ca-cert.pem");
-  EXPECT_EQ(config.warnings.size(), 1U);
+  EXPECT_EQ(config.warnings,
+            (std::vector<std::string>{
+                "the signing profile 'own' is not imported",
+                "signing.default.expiry is rounded up from 1h30m to 2h, because ca.ini counts whole hours"}));
 }
 
 TEST(CaImport, OtherUserStoresAreRejected) {

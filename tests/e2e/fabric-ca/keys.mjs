@@ -37,7 +37,7 @@ async function createIntermediate(place, root) {
 function writeFabricHome(place) {
   for (const [from, to] of [['ca-cert.pem'], ['ca-chain.pem'], ['ca-key.pem', 'msp/keystore/1_sk']]) cpSync(place.path(`branch/${from}`), place.path(`old/${to ?? from}`));
   place.write('old/msp/keystore/0_sk', openssl('genpkey', '-algorithm', 'EC', '-pkeyopt', 'ec_paramgen_curve:P-256'));
-  place.write('old/fabric-ca-server-config.yaml', 'port: 0\nca:\n  name: old\ndb:\n  datasource: own.db\n');
+  place.write('old/fabric-ca-server-config.yaml', 'port: 0\nca:\n  name: old\ndb:\n  datasource: own.db\ntls:\n  certfile: absent.pem\n');
   execFileSync('sqlite3', [place.path('old/own.db'), `ATTACH '${place.path('branch/ca.db')}' AS hanse;
     CREATE TABLE users AS SELECT id, password_hash AS token, type, affiliation, attributes, enrollments AS state, max_enrollments,
       wrong_passwords AS incorrect_password_attempts FROM hanse.identities;
@@ -60,7 +60,10 @@ export const run = () => inWorkplace('keys', async place => {
 
   writeFabricHome(place);
   place.fails(/does not match the CA certificate/, ['ca', 'import', 'old', 'imported', '--key', 'old/msp/keystore/0_sk']);
-  assert.match(place.run(['ca', 'import', 'old', 'imported']), /"old": 1 identities, 0 affiliations, 1 certificates/);
+  const imported = place.attempt(['ca', 'import', 'old', 'imported']);
+  assert.equal(imported.status, 0, imported.stderr);
+  assert.match(imported.stdout, /"old": 1 identities, 0 affiliations, 1 certificates/);
+  assert.match(imported.stderr, /old TLS certificate is not kept: .*absent\.pem/);
   const { client } = await place.startCa('imported', 'root');
   await client.newIdentityService().getOne('admin', enrolled.user);
   checkChain(place, await enroll(client, 'admin', 'adminpw'));

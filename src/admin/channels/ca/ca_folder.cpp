@@ -157,21 +157,28 @@ Result<std::string> find_key(const fs::path& named, const fs::path& keystore, co
               keystore.string());
 }
 
-// Clients may have pinned the server's TLS certificate, so it is kept while it is valid.
-void import_tls_certificate(FolderWriter& files, const fs::path& home, const FabricConfig& config, Settings& settings) {
-  const auto certificate = read_pem_file(home / config.tls_certificate_file);
-  if (!certificate) return;
-  const auto parsed = x509::parse_certificate(*certificate);
-  const auto key = find_key(home / config.tls_key_file, home / config.keystore, *certificate);
-  if (!parsed || !key || parsed->valid_until_s < wall_clock_ms() / 1000) return;
+// Clients may have pinned the server's TLS certificate, so it is kept while it is valid. An error says why it is not.
+Result<void> import_tls_certificate(FolderWriter& files, const fs::path& home, const FabricConfig& config,
+                                    Settings& settings) {
+  const fs::path file = home / config.tls_certificate_file;
+  if (!config.expects_tls_certificate && !file_exists(file)) return {};
+  const auto certificate = TRY(read_pem_file(file));
+  const auto parsed = x509::parse_certificate(certificate);
+  if (!parsed) return fail(Code::bad_certificate, "{} is not a certificate", file.string());
+  if (parsed->valid_until_s < wall_clock_ms() / 1000)
+    return fail(Code::bad_certificate, "{} has expired", file.string());
+  const auto key = find_key(home / config.tls_key_file, home / config.keystore, certificate);
+  if (!key) return fail(Code::bad_key, "the key of {} is missing or unreadable", file.string());
   settings.tls_cert = "tls-cert.pem";
   settings.tls_key = "tls-key.pem";
-  files.file(settings.tls_cert, *certificate, kPublicMode);
+  files.file(settings.tls_cert, certificate, kPublicMode);
   files.file(settings.tls_key, *key, kSecretMode);
+  return {};
 }
 
 Result<void> import_files(FolderWriter& files, const ImportOptions& options, const FabricConfig& config,
-                          Settings& settings) {
+                          ImportedAuthority& imported) {
+  Settings& settings = imported.settings;
   const fs::path home = options.source;
   const auto certificate = TRY(read_pem_file(home / config.certificate_file));
   files.file(kCertificateFile, certificate, kPublicMode);
@@ -187,7 +194,12 @@ Result<void> import_files(FolderWriter& files, const ImportOptions& options, con
     files.file(kKeyFile, key, kSecretMode);
   }
   if (!settings.has_tls) return {};
-  if (options.hosts.empty()) import_tls_certificate(files, home, config, settings);
+  if (const auto kept = options.hosts.empty() ? import_tls_certificate(files, home, config, settings) : Result<void>();
+      !kept)
+    imported.warnings.push_back(
+        fmt::format("the old TLS certificate is not kept: {}. The CA will issue its own; to use another, set tls_cert "
+                    "and tls_key in ca.ini",
+                    printable(kept.error().text)));
   std::string client_authorities;
   for (const std::string& file : config.client_ca_files) client_authorities += TRY(read_pem_file(home / file)) + "\n";
   if (client_authorities.empty()) return {};
@@ -245,7 +257,7 @@ Result<ImportedAuthority> import_authority(const ImportOptions& options) {
   if (!options.listen_host.empty()) settings.listen_host = options.listen_host;
   if (!options.hosts.empty()) settings.hosts = options.hosts;
   TRY(node::write_folder(options.folder, true, [&](FolderWriter& files) -> Result<void> {
-    TRY(import_files(files, options, config, settings));
+    TRY(import_files(files, options, config, imported));
     TRY(write_settings(files, settings));
     TRY(check_issuer(files, settings));
     Registry registry = TRY(Registry::create(files.root() / kDatabaseFile));
