@@ -29,7 +29,8 @@ constexpr std::chrono::milliseconds kJoinWithin = std::chrono::seconds(30),
                                     kPollInterval = std::chrono::milliseconds(10);
 
 Result<FabricMspConfig> organisation_of(const RoleSettings& role) {
-  return check_organisation(read_node_msp(role.msp_id, role.msp_folder, role.tls_cert_file), role.msp_folder);
+  return check_organisation(read_node_msp(role.msp_id, role.msp_folder, role.tls_cert_file, role.tls_ca_file),
+                            role.msp_folder);
 }
 
 Result<DefinitionArgs> definition_of(const ChaincodePlan& plan) {

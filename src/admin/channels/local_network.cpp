@@ -268,7 +268,7 @@ Result<std::string> LocalNetwork::call(const LocalNode& from, const Target& to, 
   const RoleSettings& role = settings.peer ? *settings.peer : *settings.orderer;
   const auto tls = TRY(read_tls(role));
   std::vector<std::string> skipped;
-  const auto msp = TRY(read_node_msp(role.msp_id, role.msp_folder, role.tls_cert_file, &skipped));
+  const auto msp = TRY(read_node_msp(role.msp_id, role.msp_folder, role.tls_cert_file, role.tls_ca_file, &skipped));
   const auto own = TRY(Msp::from(msp));
   const std::string orderer_host = is_remote() ? settings.listen_host : verifiable_host(tls.certificate.text);
   const std::string own_address = settings.peer ? settings.peer_address : net::to_text({orderer_host, role.port});

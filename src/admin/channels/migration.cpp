@@ -64,7 +64,7 @@ Result<LedgerSourcePtr> connect_as_peer(const RoleSettings& role, BlockingDelive
                                         SourceContent content) {
   const auto own = TRY(read_credentials(role));
   std::vector<std::string> skipped;
-  auto msp_config = TRY(read_node_msp(role.msp_id, role.msp_folder, role.tls_cert_file, &skipped));
+  auto msp_config = TRY(read_node_msp(role.msp_id, role.msp_folder, role.tls_cert_file, role.tls_ca_file, &skipped));
   target.authorities = TRY(Msp::from(std::move(msp_config))).tls_authorities();
   target.tls = own.tls;
   return open_peer_source(target, own.signer, content);

@@ -16,7 +16,8 @@ namespace fs = std::filesystem;
 
 bool is_fabric_path_key(std::string_view section, std::string_view key) {
   if (section != node::kPeerRole && section != node::kOrdererRole) return false;
-  return key == "msp" || key == "tls_cert" || key == "tls_key" || key == "client_ca" || key == "admin_ca";
+  return key == "msp" || key == "tls_cert" || key == "tls_key" || key == "tls_ca" || key == "client_ca" ||
+         key == "admin_ca";
 }
 
 // Also lists the standby's files, so that a replaced certificate or a removed CA does not remain there.

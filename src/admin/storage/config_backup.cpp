@@ -107,7 +107,7 @@ struct ConfigurationFiles {
     }
     for (const char* role : {"peer", "orderer"})
       add_settings(node::ChannelFiles{config.folder}.settings_file(), role,
-                   {"msp", "tls_cert", "tls_key", "client_ca", "admin_ca"});
+                   {"msp", "tls_cert", "tls_key", "tls_ca", "client_ca", "admin_ca"});
     add_process(config.folder);
   }
 

@@ -46,6 +46,7 @@ class CoreConverter : SettingsWriter {
     add("msp", resolve(required("peer.mspConfigPath")));
     add("tls_cert", resolve(required("peer.tls.cert.file")));
     add("tls_key", resolve(required("peer.tls.key.file")));
+    add_tls_ca(resolve(core_.text("peer.mspConfigPath")), "peer.tls.rootcert.file");
     if (in_lower_case(core_.text("peer.BCCSP.Default")) == "pkcs11")
       warn("peer.BCCSP: specify the token in the MSP's keystore/pkcs11.uri; see docs/operate/fabric-keys.md");
     if (!core_.text("peer.tls.clientCert.file").empty())

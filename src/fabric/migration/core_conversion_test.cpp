@@ -4,6 +4,9 @@
 
 #include <gtest/gtest.h>
 
+#include <fstream>
+
+#include "base/temporary_folder.hpp"
 #include "fabric/migration/history_check.hpp"
 
 namespace hanse::fabric {
@@ -40,6 +43,21 @@ TEST_F(CoreConversion, WritesTheSettingsAndNamesThoseThatItIgnores) {
             "compare_with = peer9:7051\n\n[chaincode]\ntimeout_ms = 90000\n\n"
             "[builder.k8s]\npath = /etc/fabric/builders/k8s\npropagate_environment = A, B\n");
   EXPECT_EQ(core_.ignored(), (std::vector<std::string>{"peer.gossip.pullInterval", "vm.*"}));
+}
+
+TEST_F(CoreConversion, NamesTheTlsCaIfItExistsAndTheMspHasNone) {
+  const TemporaryFolder folder("conversion");
+  const auto names_ca = [&] {
+    const std::string text = convert_core_values(core_, folder.path(), "").value().text;
+    return text.contains(fmt::format("tls_ca = {}/the root.pem\n", folder.path().string()));
+  };
+  ASSERT_TRUE(core_.add_assignment("peer.tls.rootcert.file=the root.pem"));
+  std::filesystem::create_directories(folder.path() / "msp/tlscacerts");
+  EXPECT_FALSE(names_ca());
+  std::ofstream(folder.path() / "the root.pem") << "CA";
+  EXPECT_TRUE(names_ca());
+  std::ofstream(folder.path() / "msp/tlscacerts/ca.pem") << "CA";
+  EXPECT_FALSE(names_ca());
 }
 
 TEST_F(CoreConversion, VariablesReplaceKeys) {

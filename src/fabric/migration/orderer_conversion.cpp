@@ -32,6 +32,7 @@ class OrdererConverter : SettingsWriter {
     add("msp", resolve(required("General.LocalMSPDir")));
     add("tls_cert", resolve(required("General.TLS.Certificate")));
     add("tls_key", resolve(required("General.TLS.PrivateKey")));
+    add_tls_ca(resolve(core_.text("General.LocalMSPDir")), "General.TLS.RootCAs");
     if (in_lower_case(core_.text("General.BCCSP.Default")) == "pkcs11")
       warn("General.BCCSP: specify the token in the MSP's keystore/pkcs11.uri; see docs/operate/fabric-keys.md");
     if (!core_.flag("General.TLS.ClientAuthRequired")) return;

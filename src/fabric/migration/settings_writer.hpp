@@ -7,6 +7,7 @@
 
 #include "base/text_encoding.hpp"
 #include "fabric/migration/core_conversion.hpp"
+#include "fabric/msp/msp_folder.hpp"
 #include "net/address.hpp"
 
 namespace hanse::fabric {
@@ -63,6 +64,19 @@ class SettingsWriter {
     if (!files.empty()) add(setting, resolve(files.front()));
     if (files.size() > 1)
       warn(fmt::format("{}: only the first file is used; put all CAs in one file, and set {} to it", key, setting));
+  }
+
+  // An MSP from Fabric CA has no TLS CAs, so the setting `key` supplies them. Fabric's sample files set it to a path
+  // that need not exist.
+  void add_tls_ca(const std::string& msp_folder, const std::string& key) {
+    std::error_code absent;
+    if (!std::filesystem::is_directory(msp_folder, absent) || !msp_files_in(msp_folder + "/tlscacerts").empty()) return;
+    const auto exists = [&](const std::string& path) {
+      return std::filesystem::is_regular_file(resolve(path), absent);
+    };
+    const std::vector<std::string> files = core_.words(key);
+    if (exists(core_.text(key))) add("tls_ca", resolve(core_.text(key)));
+    else if (!files.empty() && exists(files.front())) add_first_ca("tls_ca", key);
   }
 
   CoreValues& core_;

@@ -130,9 +130,14 @@ Result<FabricMspConfig> read_msp_folder(const std::string& msp_id, const std::st
 }
 
 Result<FabricMspConfig> read_node_msp(const std::string& msp_id, const std::string& folder,
-                                      const std::string& tls_cert_file, std::vector<std::string>* warnings) {
+                                      const std::string& tls_cert_file, const std::string& tls_ca_file,
+                                      std::vector<std::string>* warnings) {
   auto config = read_msp_folder(msp_id, folder, warnings);
   if (!config || !config->tls_root_certs.empty()) return config;
+  if (!tls_ca_file.empty()) {
+    config->tls_root_certs.push_back(TRY(read_pem_file(tls_ca_file)));
+    return config;
+  }
   fs::path tls = fs::path(tls_cert_file).parent_path();
   if (tls.filename() == "signcerts") tls = tls.parent_path();
   TRY(read_all(tls / "tlscacerts", config->tls_root_certs, warnings));
@@ -140,8 +145,8 @@ Result<FabricMspConfig> read_node_msp(const std::string& msp_id, const std::stri
   if (!config->tls_root_certs.empty()) return config;
   const auto copied = read_pem_file(tls / "ca.crt");
   if (!copied)
-    return fail(Code::bad_config, "{}/tlscacerts/ must contain the CA that issued {} ({})", folder, tls_cert_file,
-                copied.error().text);
+    return fail(Code::bad_config, "{}/tlscacerts/ or the file in tls_ca must contain the CA that issued {} ({})",
+                folder, tls_cert_file, copied.error().text);
   config->tls_root_certs = {*copied};
   return config;
 }

@@ -18,9 +18,11 @@ std::set<std::filesystem::path> msp_files_in(const std::filesystem::path& folder
 // NodeOU certificate that cannot be read. A revocation list in DER format is always an error.
 Result<FabricMspConfig> read_msp_folder(const std::string& msp_id, const std::string& folder,
                                         std::vector<std::string>* warnings = nullptr);
-// Like read_msp_folder(). If the MSP has no TLS CAs, as with Fabric CA, uses those next to the TLS certificate.
+// Like read_msp_folder(). If the MSP has no TLS CAs, as with Fabric CA, uses those in `tls_ca_file`, or if that
+// is empty, those next to the TLS certificate.
 Result<FabricMspConfig> read_node_msp(const std::string& msp_id, const std::string& folder,
-                                      const std::string& tls_cert_file, std::vector<std::string>* warnings = nullptr);
+                                      const std::string& tls_cert_file, const std::string& tls_ca_file,
+                                      std::vector<std::string>* warnings = nullptr);
 // If keystore/pkcs11.uri exists, the signer uses the token that it names, and ignores the other keys.
 Result<Signer> read_signer(const std::string& msp_id, const std::string& folder);
 

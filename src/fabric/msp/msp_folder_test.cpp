@@ -26,8 +26,8 @@ class MspFolder : public testing::Test {
     add("msp/config.yaml", "NodeOUs:\n  Enable: true\n  ClientOUIdentifier:\n" + lines);
     return read();
   }
-  Result<FabricMspConfig> of_node(const char* tls_certificate) const {
-    return read_node_msp("A", folder_.path() / "msp", folder_.path() / tls_certificate);
+  Result<FabricMspConfig> of_node(const char* tls_certificate, const std::string& tls_ca_file = "") const {
+    return read_node_msp("A", folder_.path() / "msp", folder_.path() / tls_certificate, tls_ca_file);
   }
 
   const TemporaryFolder folder_{"msp"};
@@ -79,6 +79,9 @@ TEST_F(MspFolder, OfANodeHasTheTlsAuthoritiesThatFabricCaLeavesBesideItsCertific
     EXPECT_EQ(of_node(certificate).value().tls_root_certs, Texts{enrolled});
     EXPECT_EQ(of_node(certificate).value().tls_intermediate_certs, Texts{between});
   }
+  add("named.pem", root_);
+  EXPECT_EQ(of_node("tls/server.crt", folder_.path() / "named.pem").value().tls_root_certs, Texts{root_});
+  EXPECT_FALSE(of_node("tls/server.crt", folder_.path() / "absent.pem"));
   add("msp/tlscacerts/a.pem", own);
   EXPECT_EQ(of_node("tls/server.crt").value().tls_root_certs, Texts{own});
 }

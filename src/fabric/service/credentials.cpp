@@ -19,7 +19,7 @@ namespace {
 
 Result<std::string> read_client_cas(const RoleSettings& role) {
   std::vector<std::string> skipped;
-  const auto config = TRY(read_node_msp(role.msp_id, role.msp_folder, role.tls_cert_file, &skipped));
+  const auto config = TRY(read_node_msp(role.msp_id, role.msp_folder, role.tls_cert_file, role.tls_ca_file, &skipped));
   const auto msp = TRY(Msp::from(config));
   if (role.client_ca_file.empty()) return msp.tls_authorities();
   const auto named = TRY(read_pem_file(role.client_ca_file));
@@ -71,6 +71,7 @@ std::vector<CertificateValidity> certificate_validities(const Settings& settings
     if (!role) continue;
     is_own[role->tls_cert_file] = true;
     is_own.try_emplace(role->client_ca_file, false);
+    is_own.try_emplace(role->tls_ca_file, false);
     const fs::path msp(role->msp_folder);
     const auto files = msp_files_in(msp / "signcerts");
     const auto own = std::ranges::find_if(files, [](const fs::path& file) { return read_pem_file(file).has_value(); });

@@ -34,6 +34,7 @@ std::optional<RoleSettings> read_role(const ConfigSection& section, std::uint16_
   const auto path = [&](const char* key) { return resolve_setting_path(folder, section.required(key, kIsRequired)); };
   RoleSettings role{read_port(section, "port", default_port), section.required("msp_id", kIsRequired), path("msp"),
                     path("tls_cert"), path("tls_key")};
+  role.tls_ca_file = resolve_setting_path(folder, section.text("tls_ca"));
   role.requires_client_auth = section.flag("client_auth", false);
   role.client_ca_file = resolve_setting_path(folder, section.text("client_ca"));
   if (!role.client_ca_file.empty() && !role.requires_client_auth)

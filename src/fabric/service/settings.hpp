@@ -24,6 +24,7 @@ struct RoleSettings {
   bool requires_client_auth = false;
   std::string client_ca_file;     // Optional client CAs in addition to the TLS CAs of the MSP and the channels.
   std::string admin_folder = {};  // The MSP directory from a command's --sign. It is not a key of the file.
+  std::string tls_ca_file = {};   // The organisation's TLS CAs, if the MSP has none.
 };
 
 struct Settings {

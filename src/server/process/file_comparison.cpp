@@ -105,8 +105,8 @@ std::string sign_in_fingerprint(const NodeConfig& config) {
 
 // Leaves out the paths and the listen address, which `hanse site sync` adapts.
 std::string shared_fabric_keys(const std::string& folder) {
-  constexpr std::array<std::string_view, 7> kOwnKeys{"msp",      "tls_cert", "tls_key",    "client_ca",
-                                                     "admin_ca", "path",     "listen_host"};
+  constexpr std::array<std::string_view, 8> kOwnKeys{"msp",       "tls_cert", "tls_key", "tls_ca",
+                                                     "client_ca", "admin_ca", "path",    "listen_host"};
   auto file = ConfigFile::load(fabric::settings_file_in(folder));
   if (!file) return "";
   std::vector<std::string> lines;
@@ -142,6 +142,8 @@ void add_fabric_fingerprints(const NodeConfig& config, failover::Fingerprints& a
     if (!role) continue;
     all.emplace_back(fmt::format("the {}'s MSP", name), local_fingerprint(config, role->msp_folder));
     all.emplace_back(fmt::format("the {}'s TLS certificate", name), local_fingerprint(config, role->tls_cert_file));
+    if (!role->tls_ca_file.empty())
+      all.emplace_back(fmt::format("the {}'s TLS CA bundle", name), content_fingerprint(role->tls_ca_file));
     all.emplace_back(fmt::format("the {}'s client CA bundle", name), content_fingerprint(role->client_ca_file));
   }
 }

@@ -42,7 +42,7 @@ void add_fabric_paths(const std::string& folder, std::vector<std::string>& paths
   paths.push_back(settings->admin_ca_file);
   for (const auto& role : {settings->peer, settings->orderer}) {
     if (!role) continue;
-    paths.insert(paths.end(), {role->tls_cert_file, role->tls_key_file, role->client_ca_file});
+    paths.insert(paths.end(), {role->tls_cert_file, role->tls_key_file, role->tls_ca_file, role->client_ca_file});
     std::error_code error;
     for (fs::recursive_directory_iterator at(role->msp_folder, error), end; !error && at != end; at.increment(error))
       paths.push_back(at->path());
