@@ -7,6 +7,7 @@
 #include "base/hex.hpp"
 #include "protocol/bound_hash.hpp"
 #include "protocol/rotation.hpp"
+#include "protocol/fisco2_id.hpp"
 
 namespace hanse {
 namespace {
@@ -68,6 +69,11 @@ bool is_member(const GroupConfig& config, const NodeId& node) {
 }
 
 Result<void> check_config(const GroupConfig& config) {
+  if (config.features.has(Feature::fisco2_rules) &&
+      !(config.features.has(Feature::native_rules) && config.features.has(Feature::execution_v2) &&
+        fisco2_number_of(config.chain_id) && fisco2_number_of(config.group_id)))
+    return fail(Code::bad_config,
+                "fisco2_rules requires native_rules, execution_v2, and positive numbers as chain and group IDs");
   TRY(check_id("chain_id", config.chain_id));
   TRY(check_id("group_id", config.group_id));
   if (config.features.has(Feature::raft) && config.features.has(Feature::rpbft))

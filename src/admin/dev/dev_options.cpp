@@ -81,6 +81,7 @@ Result<ChainPlan> chain_of(const DevOptions& options, const std::vector<KeyPair>
   TRY(check_alone(options));
   ChainPlan plan = options.plan;
   plan.groups = {{.id = "group0", .suite = options.suite()}};
+  number_default_ids(plan);
   if (options.uses_free_ports) TRY(assign_free_ports(plan));
   plan.balances = balances_of(options, accounts);
   plan.web3_chain_id = options.chain_id.value_or(plan.web3_chain_id);
@@ -115,6 +116,7 @@ Result<void> check_kept(const DevOptions& options, const std::vector<KeyPair>& a
   if (differs(options.chain_id, kept.config.web3_chain_id)) wrong = "--chain-id";
   if (differs(options.gas_limit, kept.config.block_gas_limit)) wrong = "--gas-limit";
   if (options.plan.native_rules && !kept.config.features.has(Feature::native_rules)) wrong = "--native";
+  if (options.plan.fisco2_rules && !kept.config.features.has(Feature::fisco2_rules)) wrong = "--fisco2";
   if (asks_for_accounts && balances_of(options, accounts) != kept.balances)
     wrong = "--accounts, --balance or --mnemonic";
   if (options.is_sm && kept.config.suite != Suite::sm) wrong = "--sm";

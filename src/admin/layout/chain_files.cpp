@@ -35,6 +35,14 @@ Result<GroupPlan> parse_group(std::string_view text, Suite otherwise) {
   return group;
 }
 
+void number_default_ids(ChainPlan& plan) {
+  if (!plan.fisco2_rules) return;
+  const GroupConfig defaults;
+  if (plan.chain_id == defaults.chain_id) plan.chain_id = "1";
+  for (GroupPlan& group : plan.groups)
+    if (group.id == defaults.group_id) group.id = "1";
+}
+
 bool has_web3(const ChainPlan& plan) {
   return std::ranges::any_of(plan.groups, [](const GroupPlan& group) { return group.suite == Suite::standard; });
 }

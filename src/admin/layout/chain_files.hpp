@@ -76,6 +76,7 @@ struct ChainPlan {
   std::optional<TimeMs> timestamp_ms;                         // of the genesis blocks; none: the present time
   std::optional<std::uint64_t> block_gas_limit;               // and of a transaction; none: protocol/group_config.hpp
   bool native_rules = false;                                  // of each group: Feature::native_rules
+  bool fisco2_rules = false;                                  // of each group: Feature::fisco2_rules, and native_rules
   bool has_tries = true;                                      // of each group: Feature::state_trie
   std::optional<bool> has_execution_v2 = {};                  // of each group; none: the same as has_tries
   bool allows_any_origin = false;                             // any web page may call the RPC ports, by any host name
@@ -96,6 +97,9 @@ struct ChainPlan {
 
 // "group0" or "group1:sm" or "group1:standard"; without a suffix the suite is `otherwise`.
 Result<GroupPlan> parse_group(std::string_view text, Suite otherwise);
+
+// FISCO BCOS 2.x has numbers as IDs, so for its applications this replaces the default IDs with 1.
+void number_default_ids(ChainPlan& plan);
 
 bool has_web3(const ChainPlan& plan);     // an sm group has no web3 port
 

@@ -21,7 +21,10 @@ struct NewChainOptions {
   ChainPlan plan;
 };
 
-std::string_view rules_of(const ChainPlan& plan) { return plan.native_rules ? "native" : "ethereum"; }
+std::string_view rules_of(const ChainPlan& plan) {
+  if (plan.fisco2_rules) return "fisco2";
+  return plan.native_rules ? "native" : "ethereum";
+}
 
 std::string as_json(const NewChainOptions& options, const ChainPlan& plan) {
   JsonWriter json;
@@ -85,6 +88,7 @@ Result<Answer> chain_new(const NewChainOptions& options) {
   ChainPlan plan = options.plan;
   plan.governed = !options.open && !plan.fund_test_accounts;
   plan.groups = TRY(options.groups.parse());
+  number_default_ids(plan);
   if (options.groups.sm) plan.certificates = Suite::sm;
   if (options.console_organisation) {
     if (!plan.console.enabled) return fail(Code::bad_config, "--console-organisation requires --console");

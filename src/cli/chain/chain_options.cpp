@@ -22,6 +22,14 @@ void add_group_options(Command& app, GroupOptions& options, ChainPlan& plan) {
                "use SM2 and SM3 unless a group specifies its own suite; a new chain also gets TLCP certificates");
 }
 
+void add_rules_options(Command& app, ChainPlan& plan) {
+  app.add_flag("--native", plan.native_rules, kNativeHelp);
+  app.add_flag_callback(
+      "--fisco2", [&plan] { plan.fisco2_rules = plan.native_rules = true; },
+      "serve applications and table contracts of FISCO BCOS 2.x; implies --native, and needs numbers as chain and "
+      "group IDs (default for a new chain: 1); cannot be changed later");
+}
+
 void add_genesis_options(Command& app, ChainPlan& plan, bool& open) {
   app.add_option_function(
          "--consensus",
@@ -52,7 +60,7 @@ void add_genesis_options(Command& app, ChainPlan& plan, bool& open) {
   app.add_option("--web3-chain-id", plan.web3_chain_id,
                  "Ethereum chain ID (EIP-155) of the first group; incremented for each additional group")
       ->capture_default_str();
-  app.add_flag("--native", plan.native_rules, kNativeHelp);
+  add_rules_options(app, plan);
   app.add_flag("--fund-test-accounts", plan.fund_test_accounts,
                "give 10,000 coins to each account derived from the public test mnemonic; implies --open");
   app.add_flag("--open", open, "do not create a committee; any account can then change members and settings");

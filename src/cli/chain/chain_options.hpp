@@ -16,6 +16,7 @@ struct GroupOptions {
 };
 void add_group_options(Command& app, GroupOptions& options, ChainPlan& plan);  // --chain, --group, --sm
 
+void add_rules_options(Command& app, ChainPlan& plan);  // --native and --fisco2
 // Adds the options that go into the genesis. `open` is set if the group is to have no committee.
 void add_genesis_options(Command& app, ChainPlan& plan, bool& open);
 

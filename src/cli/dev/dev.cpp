@@ -156,7 +156,7 @@ void declare(Command& app, DevOptions& options) {
       ->check(Range(std::size_t{1}, kNodeCountMax))
       ->capture_default_str();
   app.add_flag("--sm", options.is_sm, "use SM2 and SM3; an SM chain serves only the FISCO BCOS API and the console");
-  app.add_flag("--native", plan.native_rules, kNativeHelp);
+  add_rules_options(app, plan);
   app.add_option("--dir,--data", options.folder, "store the chain in this directory (default: discard it on exit)");
   app.add_option("--web3-chain-id,--chain-id", options.chain_id, "Ethereum chain ID (default: 20200)");
   app.add_option("--accounts", options.account_count, "number of funded accounts (default: 10)")
