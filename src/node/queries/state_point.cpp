@@ -46,7 +46,9 @@ Result<BlockNumber> resolve(const ledger::LedgerView& view, const port::BlockRef
 Result<std::unique_ptr<StatePoint>> StatePoint::at(const ViewPtr& view, const port::BlockRef& block) {
   const auto number = TRY(resolve(*view, block));
   std::unique_ptr<StatePoint> point(new StatePoint());
-  TRY(point->read(view, number));
+  // The genesis block runs no transaction, so it has the accounts of the last imported block.
+  const bool is_last_imported = number >= 0 && number == view->genesis_number() - 1;
+  TRY(point->read(view, is_last_imported ? number + 1 : number));
   executor::BlockContext& context = point->context_;
   context.head.epoch = point->config_->epoch;
   context.head.number = number;

@@ -274,8 +274,9 @@ Result<void> LedgerView::keeps_state_of(BlockNumber number) const {
     return fail(Code::not_found, "block {} does not exist; the latest block is {}", number, head_.number);
   TRY(has_state());
   if (number < genesis_number())
-    return fail(Code::not_supported, "block {} was imported without its state; this group's state begins at block {}",
-                number, genesis_number());
+    return fail(Code::not_supported,
+                "block {} was imported without its state; queries begin at block {}, and proofs at block {}", number,
+                genesis_number() - 1, genesis_number());
   const BlockNumber oldest = std::max(oldest_state_, static_cast<BlockNumber>(store_->forgotten_below()) - 1);
   if (number >= oldest || number == head_.number) return {};
   return fail(Code::not_supported, "the state of block {} is no longer kept; the oldest available state is at block {}",
