@@ -5,6 +5,8 @@
 #include <algorithm>
 #include <bit>
 
+#include "protocol/limits.hpp"
+
 namespace hanse {
 namespace {
 
@@ -29,7 +31,7 @@ std::optional<Code> price_rejection(const GroupConfig& config, const U256& price
 }
 
 std::uint64_t affordable_gas_limit(const GroupConfig& config, const Transaction& tx, const U256& balance) {
-  const std::uint64_t limit = gas_limit_of(config, tx);
+  const std::uint64_t limit = usable_gas_limit(config, tx);
   if (tx.gas_limit != 0 || !config.features.has(Feature::execution_v2) || covers(config, tx, balance, limit))
     return limit;
   std::uint64_t gas = 0;

@@ -9,7 +9,9 @@
 #include "base/hex.hpp"
 #include "base/lower_case.hpp"
 #include "os/files.hpp"
+#include "protocol/limits.hpp"
 #include "protocol/rotation.hpp"
+#include "protocol/settings.hpp"
 
 namespace hanse {
 namespace {
@@ -130,13 +132,26 @@ std::string consensus_text(const GroupConfig& config) {
 bool is_consensus_kind(const NamedFeature& feature) { return consensus_named(feature.name).has_value(); }
 
 Result<void> read_features(ConfigFile& file, Features& features) {
-  for (const NamedFeature& each : kFeatures) {
+  for (const NamedFeature& each : kSupportedFeatures) {
     if (is_consensus_kind(each)) continue;
     const auto value = file.find("features", each.name);
     if (!value) continue;
     if (*value != "1")
       return std::unexpected(file.error_at("features", each.name, "must be 1; remove the key to disable the feature"));
     features.set(each.feature);
+  }
+  return {};
+}
+
+// Call it last, because change_setting() checks the whole configuration.
+Result<void> read_adjusted_limits(ConfigFile& file, GroupConfig& config) {
+  for (const std::string_view key : {kCodeSizeLimitKey, kDeclaredGasLimitKey}) {
+    const auto value = file.find("tx", key);
+    if (!value) continue;
+    if (!config.features.has(kAdjustableLimits.feature))
+      return std::unexpected(file.error_at("tx", key, "requires adjustable_limits = 1 in [features]"));
+    if (const auto changed = change_setting(config, key, *value, 0); !changed)
+      return std::unexpected(file.error_at("tx", key, "cannot be set: " + changed.error().text));
   }
   return {};
 }
@@ -258,6 +273,7 @@ Result<Genesis> Genesis::parse(std::string_view saved, const std::string& name) 
   TRY(read_balances(file, genesis.balances));
   TRY(read_committee(file, genesis));
   TRY(read_import(file, genesis));
+  TRY(read_adjusted_limits(file, genesis.config));
   TRY(file.check_all_read());
   if (auto good = check_config(genesis.config); !good) return fail(Code::bad_config, "{}: {}", name, good.error().text);
   return genesis;
@@ -281,9 +297,13 @@ std::string Genesis::to_text() const {
   text += consensus_text(config);
   for (std::size_t i = 0; i < config.observers.size(); ++i)
     text += fmt::format("observer.{} = {}\n", i, to_hex(config.observers[i]));
-  text += fmt::format("\n[tx]\ngas_limit = {}\nblock_gas_limit = {}\ngas_price = {}\nblock_limit = {}\n\n[features]\n",
-                      config.tx_gas_limit, config.block_gas_limit, config.gas_price.to_decimal(), config.block_limit_span);
-  for (const NamedFeature& each : kFeatures)
+  text +=
+      fmt::format("\n[tx]\ngas_limit = {}\nblock_gas_limit = {}\ngas_price = {}\nblock_limit = {}\n",
+                  config.tx_gas_limit, config.block_gas_limit, config.gas_price.to_decimal(), config.block_limit_span);
+  for (const std::string_view key : {kCodeSizeLimitKey, kDeclaredGasLimitKey})
+    if (const std::uint64_t limit = adjusted_limit(config, key)) text += fmt::format("{} = {}\n", key, limit);
+  text += "\n[features]\n";
+  for (const NamedFeature& each : kSupportedFeatures)
     if (config.features.has(each.feature) && !is_consensus_kind(each)) text += fmt::format("{} = 1\n", each.name);
   text += "\n[alloc]\n";
   for (const auto& [address, balance] : balances)

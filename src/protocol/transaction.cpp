@@ -6,6 +6,7 @@
 
 #include "base/hex.hpp"
 #include "protocol/contract_path.hpp"
+#include "protocol/limits.hpp"
 #include "protocol/rotation.hpp"
 #include "protocol/system_contracts.hpp"
 #include "protocol/transactions/hinted_signers.hpp"
@@ -49,11 +50,11 @@ std::optional<Bytes> converted_input(const Transaction& tx) {
   return tx.to || tx.path.empty() ? std::nullopt : liquid_init_code(tx.input, tx.abi);
 }
 
-Result<void> check_init_code_size(Features features, const Transaction& tx) {
+Result<void> check_init_code_size(const GroupConfig& config, const Transaction& tx) {
   const auto converted = converted_input(tx);
   const Bytes& code = converted ? *converted : tx.input;
-  const bool is_wasm = features.has(Feature::wasm) && is_wasm_init_code(code);
-  const std::size_t limit = is_wasm ? kWasmInitCodeSizeMax : 2 * code_size_max(features, tx.kind);
+  const bool is_wasm = config.features.has(Feature::wasm) && is_wasm_init_code(code);
+  const std::size_t limit = is_wasm ? kWasmInitCodeSizeMax : 2 * code_size_limit(config, tx.kind);
   if (code.size() <= limit) return {};
   return fail(Code::init_code_too_long, "the init code is {} bytes; the limit is {}", code.size(), limit);
 }
@@ -191,13 +192,14 @@ std::vector<Result<Transaction>> with_signers(Suite suite, std::span<UnverifiedT
 Result<void> check_transaction(const GroupConfig& config, const Transaction& tx) {
   TRY(check_path_transaction(config.features, tx));
   TRY(check_chain_and_group(config, tx));
-  if (!tx.to) TRY(check_init_code_size(config.features, tx));
-  if (tx.gas_limit > config.tx_gas_limit)
+  if (!tx.to) TRY(check_init_code_size(config, tx));
+  if (tx.gas_limit > declared_gas_limit(config))
     return fail(Code::gas_limit_too_high, "gas limit {} exceeds this group's limit of {} per transaction", tx.gas_limit,
-                config.tx_gas_limit);
+                declared_gas_limit(config));
   // The pool checks this for native transactions: older leaders propose them, so their bodies must be accepted here.
-  if (const std::uint64_t least = intrinsic_gas(tx); tx.kind == TransactionKind::web3 && tx.gas_limit < least)
-    return fail(Code::execution_failed, "intrinsic gas too low: gas {}, minimum needed {}", tx.gas_limit, least);
+  const std::uint64_t gas = usable_gas_limit(config, tx);
+  if (const std::uint64_t least = intrinsic_gas(tx); tx.kind == TransactionKind::web3 && gas < least)
+    return fail(Code::execution_failed, "intrinsic gas too low: gas {}, minimum needed {}", gas, least);
   TRY(check_is_uncut(tx));
   return check_claim_nonce(config, tx);
 }

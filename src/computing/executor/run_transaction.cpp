@@ -15,6 +15,7 @@
 #include "protocol/committee.hpp"
 #include "protocol/created_address.hpp"
 #include "protocol/fees.hpp"
+#include "protocol/limits.hpp"
 #include "protocol/rotation.hpp"
 #include "protocol/settings.hpp"
 #include "protocol/status.hpp"
@@ -101,8 +102,8 @@ vm::Message message_for(const GroupConfig& config, const Transaction& tx) {
                       .from = tx.sender,
                       .to = tx.to,
                       .nonce = tx.nonce,
-                      .gas_limit = is_native && tx.gas_limit == 0 ? config.tx_gas_limit : tx.gas_limit,
-                      .code_size_max = code_size_max(config.features, tx.kind),
+                      .gas_limit = usable_gas_limit(config, tx),
+                      .code_size_max = code_size_limit(config, tx.kind),
                       .gas_price = effective_gas_price(config, tx),
                       .value = tx.value,
                       .input = tx.input,

@@ -169,8 +169,9 @@ port::BlockView pending_block(const LedgerView& view, const BodyStore& bodies, c
   block.header.timestamp_ms = std::max(view.head().time_ms + 1, now_ms);
   std::uint64_t gas_left = view.config().block_gas_limit;
   for (const Body& body : pending_transactions(view, bodies, waiting)) {
-    if (body->gas_limit > gas_left) break;
-    gas_left -= body->gas_limit;
+    const std::uint64_t gas = std::min(body->gas_limit, view.config().tx_gas_limit);
+    if (gas > gas_left) break;
+    gas_left -= gas;
     block.size += body->encoded.size();
     block.transactions.push_back(*body);
   }

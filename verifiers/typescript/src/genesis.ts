@@ -19,7 +19,7 @@ type Line = [key: string, value: string | bigint | boolean];
 
 const kFeatures = ['evm_osaka', 'write_set_root', 'precompiled', 'membership', 'system_contracts', 'call_address_error', 'sharding',
   'block_hash_history', 'native_limits', 'native_rules', 'governance', 'state_trie', 'ethereum_header', 'privacy_contracts',
-  'execution_v2', 'messages_v2', 'wasm', 'tx_identity_v2', 'confidential_payments', 'timed_governance'];
+  'execution_v2', 'messages_v2', 'wasm', 'tx_identity_v2', 'confidential_payments', 'timed_governance', 'adjustable_limits'];
 const kSizeMax = 16 << 20;
 
 // Blanks include U+200B, which word processors put around what is copied out of them.
@@ -105,7 +105,8 @@ function readConsensus(file: Entries): { lines: Line[]; sealers: Sealer[]; isRaf
 
 function readTx(file: Entries): Line[] {
   const gas = file.number('tx.gas_limit', 300_000_000n);
-  return [['gas_limit', gas], ...file.numbers('tx', { block_gas_limit: gas > 10n ** 9n ? gas : 10n ** 9n, gas_price: 0n, block_limit: 1000n })];
+  return [['gas_limit', gas], ...file.numbers('tx', { block_gas_limit: gas > 10n ** 9n ? gas : 10n ** 9n, gas_price: 0n, block_limit: 1000n }),
+    ...unlessZero(file.numbers('tx', { code_size_limit: 0n, declared_gas_limit: 0n }))];
 }
 
 function readGovernance(file: Entries): Line[] {

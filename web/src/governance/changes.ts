@@ -206,6 +206,7 @@ function effectOnSetting(key: string, value: string): Effect {
     'tx_identity_v2',
     'confidential_payments',
     'timed_governance',
+    'adjustable_limits',
   ];
   if (newFeatures.some(name => key === `feature_${name}`))
     return {

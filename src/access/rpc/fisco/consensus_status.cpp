@@ -8,6 +8,7 @@
 #include "access/rpc/fisco/handlers.hpp"
 #include "base/hex.hpp"
 #include "codec/json_writer.hpp"
+#include "protocol/limits.hpp"
 
 namespace hanse::rpc::fisco {
 namespace {
@@ -72,14 +73,14 @@ std::string latest_known(const Status& status) {
 
 void write_features(JsonWriter& json, Features features) {
   json.key("features").begin_array();
-  for (const NamedFeature& one : kFeatures)
+  for (const NamedFeature& one : kSupportedFeatures)
     if (features.has(one.feature)) json.text(one.name);
   json.end_array();
 }
 
 // The features that this node can run, and those of each connected peer that reports them.
 void write_peer_features(JsonWriter& json, const Status& status) {
-  write_features(json, Features::known());
+  write_features(json, supported_features());
   json.key("peerFeatures").begin_array();
   for (const PeerHead& peer : status.peers) {
     if (peer.supported_features == 0) continue;

@@ -9,6 +9,7 @@
 #include "computing/tracing/names.hpp"
 #include "protocol/checksum_address.hpp"
 #include "protocol/ethereum_precompiles.hpp"
+#include "protocol/limits.hpp"
 #include "protocol/wasm_code.hpp"
 
 namespace hanse::executor {
@@ -63,21 +64,20 @@ PreparedCall::PreparedCall(Workspace& workspace, const GroupConfig& config, cons
   const bool is_charged = !price_min_.is_zero() || workspace.block.base_fee != 0;
   if (is_charged) fee_cap_ = request.gas_price;
   // The nonce is incremented as in a transaction: an authorization that the sender signed depends on it.
-  message_ = {
-      .type = type_of(request),
-      .keep_nonce = is_native_ || account_nonce_ == std::numeric_limits<std::uint64_t>::max(),
-      .sender_may_have_code = true,
-      .is_question = !request.as_transaction,
-      .from = request.from,
-      .to = request.to,
-      .nonce = account_nonce_,
-      .code_size_max = code_size_max(config.features, is_native_ ? TransactionKind::native : TransactionKind::web3),
-      .gas_price = is_charged ? effective_price(request, workspace.block.base_fee) : U256(),
-      .value = request.value,
-      .input = request.input,
-      .access_list = request.access_list,
-      .authorizations = request.authorizations,
-      .skips_base_fee = fee_cap_.is_zero()};
+  message_ = {.type = type_of(request),
+              .keep_nonce = is_native_ || account_nonce_ == std::numeric_limits<std::uint64_t>::max(),
+              .sender_may_have_code = true,
+              .is_question = !request.as_transaction,
+              .from = request.from,
+              .to = request.to,
+              .nonce = account_nonce_,
+              .code_size_max = code_size_limit(config, is_native_ ? TransactionKind::native : TransactionKind::web3),
+              .gas_price = is_charged ? effective_price(request, workspace.block.base_fee) : U256(),
+              .value = request.value,
+              .input = request.input,
+              .access_list = request.access_list,
+              .authorizations = request.authorizations,
+              .skips_base_fee = fee_cap_.is_zero()};
   if (!request.path.empty()) path_.prepare_call(config, request.path, workspace.journal, message_);
 }
 

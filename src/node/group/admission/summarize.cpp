@@ -8,6 +8,7 @@
 #include "codec/tars.hpp"
 #include "computing/precompiled/permissions/sender_rules.hpp"
 #include "protocol/fees.hpp"
+#include "protocol/limits.hpp"
 #include "protocol/rotation.hpp"
 #include "protocol/transactions/any_sender.hpp"
 
@@ -41,7 +42,7 @@ Result<void> check_sender(const Transaction& tx, const state::Account& account, 
     const precompiled::Moment next{view.head().number + 1, std::max(view.head().time_ms, now_ms) / 1000};
     summary.rejection = TRY(precompiled::sender_rejection(tx.sender, next, view));
   }
-  if (!summary.rejection && tx.kind == TransactionKind::native && gas_limit_of(config, tx) < intrinsic_gas(tx))
+  if (!summary.rejection && tx.kind == TransactionKind::native && usable_gas_limit(config, tx) < intrinsic_gas(tx))
     summary.rejection = Code::intrinsic_gas_too_low;
   if (summary.rejection || summary.is_fee_exempt) return {};
   summary.rejection = price_rejection(config, effective_gas_price(config, tx));
@@ -55,6 +56,15 @@ std::uint64_t saturated(const U256& value) { return value.fits_u64() ? value.lim
 std::uint64_t call_key_of(const Transaction& tx) {
   const auto hash = [](BytesView bytes) { return std::hash<std::string_view>()(as_text(bytes)); };
   return (hash(tx.input) * 31 + (tx.to ? hash(*tx.to) : 0)) * 31 + hash(tx.value.to_be());
+}
+
+// Returns the gas that the pool sets aside in a block, and of the sender's balance. Where clients declare limits far
+// above what they use, each transaction would fill a block. While gas is free, it therefore gets an equal share, as a
+// native one does, and execution postpones those that do not fit.
+std::uint64_t reserved_gas(const GroupConfig& config, const Transaction& tx) {
+  if (tx.gas_limit > adjusted_limit(config, kDeclaredGasLimitKey)) return tx.gas_limit;
+  const std::uint64_t gas = std::min(tx.gas_limit, config.tx_gas_limit);
+  return config.gas_price.is_zero() ? std::min(gas, config.block_gas_limit / config.tx_count_limit) : gas;
 }
 
 Result<TxSummary> summary_of(const Transaction& tx, const std::optional<Bytes>& row, const ledger::LedgerView& view,
@@ -71,7 +81,7 @@ Result<TxSummary> summary_of(const Transaction& tx, const std::optional<Bytes>& 
   summary.call_key = call_key_of(tx);
   summary.is_cancellation = tx.to == tx.sender && tx.value.is_zero() && tx.input.empty();
   summary.block_limit = tx.block_limit;
-  summary.gas_limit = tx.gas_limit;
+  summary.gas_limit = reserved_gas(view.config(), tx);
   summary.size = static_cast<std::uint32_t>(tx.encoded.size());
   summary.read_at = view.head().number;
   state::Account account;

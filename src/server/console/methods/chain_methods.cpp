@@ -47,9 +47,9 @@ Json members_json(const port::GetGroupInfo::Reply& info, const port::GetStatus::
 Json settings_json(const GroupConfig& config) {
   std::vector<std::string_view> keys = keys_of_settings(config);
   std::ranges::copy(flags_to_set(), std::back_inserter(keys));
-  for (const char* key :
-       {"feature_state_trie", "feature_privacy_contracts", "feature_execution_v2", "feature_messages_v2",
-        "feature_wasm", "feature_tx_identity_v2", "feature_confidential_payments", "feature_timed_governance"})
+  for (const char* key : {"feature_state_trie", "feature_privacy_contracts", "feature_execution_v2",
+                          "feature_messages_v2", "feature_wasm", "feature_tx_identity_v2",
+                          "feature_confidential_payments", "feature_timed_governance", "feature_adjustable_limits"})
     keys.emplace_back(key);
   Json settings = Json::array();
   for (const std::string_view key : keys) {
@@ -172,7 +172,8 @@ Result<Json> blocks(const Call& call) {
 Result<Json> block(const Call& call) {
   const auto found = TRY(call.ask(port::GetBlock{call.arguments.number_or("number", 0)}));
   const BlockHeader& header = found.header;
-  const Names names = names_in(call, TRY(call.ask(port::GetGroupInfo{})));
+  const auto info = TRY(call.ask(port::GetGroupInfo{}));
+  const Names names = names_in(call, info);
   const auto has = [](const std::vector<IndexedSignature>& signatures, std::size_t place) {
     return std::ranges::count(signatures, place, &IndexedSignature::node) != 0;
   };
@@ -195,6 +196,8 @@ Result<Json> block(const Call& call) {
     answer.update({{"parent_hash", to_hex0x(old->parent_hash)},
                    {"transactions_root", to_hex0x(old->transactions_root)},
                    {"receipts_root", to_hex0x(old->receipts_root)}});
+  if (const auto head = ethereum_head_of(header); head && header.number > 0 && header.number == info.genesis_number)
+    answer["parent_hash"] = to_hex0x(head->parent_hash);
   return answer;
 }
 

@@ -23,7 +23,7 @@ final class Genesis {
   private static final List<String> FEATURES = List.of("evm_osaka", "write_set_root", "precompiled", "membership", "system_contracts",
       "call_address_error", "sharding", "block_hash_history", "native_limits", "native_rules", "governance", "state_trie",
       "ethereum_header", "privacy_contracts", "execution_v2", "messages_v2", "wasm", "tx_identity_v2",
-      "confidential_payments", "timed_governance");
+      "confidential_payments", "timed_governance", "adjustable_limits");
 
   final Suite suite;
   final String chain, group, canonicalText, fingerprint;
@@ -50,6 +50,8 @@ final class Genesis {
     copyNumber("block_gas_limit", gasLimit.max(BigInteger.valueOf(1_000_000_000)));
     copyNumber("gas_price", 0);
     copyNumber("block_limit", 1000);
+    copyUnlessZero("code_size_limit");
+    copyUnlessZero("declared_gas_limit");
     List<String> governors = file.takeList("governance", "governor");
     copyFeatures(!governors.isEmpty());
     copyBalances();
