@@ -170,7 +170,7 @@ void for_each_key(auto& config, auto&& key) {
   key("archive", "keep_time", config.archive.keep_s, Duration(), "Keeps a group's blocks for at least this long, even if that exceeds `keep_blocks`. Fabric's blocks have no time, so it does not apply to channels.");
   key("archive", "directory", config.archive.directory, path, "Required with `keep_blocks`. An existing directory for the archive files. A primary and its standby must see the same files.");
   key("archive", "exporters", config.archive.exporters, kRareAddresses, "The `monitoring` addresses of exporters. A block stays until they have exported it.");
-  key("archive", "backfill", config.archive.backfill, FlagUnlessNo(), "Whether the running node fetches the old blocks that it lacks, from `directory` or from other members.");
+  key("archive", "backfill", config.archive.backfill, FlagUnlessNo(), "Whether the running node fetches the old blocks that it lacks, from `directory` or from other members. Without this key, it does so only for a group with [imported history](../operate/migrate-from-ethereum.md#add-members-later).");
 
   key("tikv", "endpoints", config.tikv.endpoints, kAddresses, "Required with `engine = tikv`. The cluster's Placement Driver (PD) endpoints.");
   key("tikv", "keyspace", config.tikv.keyspace, TextUnlessEmpty(), "The [keyspace](../operate/tikv.md#share-a-cluster), such as `DEFAULT`. Required if the cluster uses API V2, and not allowed otherwise.");

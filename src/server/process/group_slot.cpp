@@ -2,6 +2,7 @@
 // Copyright the Hanse authors
 #include "server/process/group_slot.hpp"
 
+#include "base/config_file.hpp"
 #include "keys/key_file.hpp"
 #include "node/archive/group_archiver.hpp"
 #include "node/folder/closed_group.hpp"
@@ -31,6 +32,18 @@ Result<Genesis> read_genesis(const NodeConfig& config, const GroupFolder& group)
     return fail(Code::bad_config, "{} belongs to chain {}, but config.ini specifies {}", group.genesis_file,
                 genesis.config.chain_id, config.chain_id);
   return genesis;
+}
+
+// A node that lacks a group's imported state has to join by snapshot, so it fetches the earlier blocks afterwards,
+// unless its operator chose otherwise. Block 1 arrives last, and archiving leaves its proposal head in place.
+ArchiveConfig archive_config_for(const NodeConfig& config, const ledger::LedgerView& view) {
+  ArchiveConfig archive = config.archive;
+  if (archive.is_enabled() || config.joining == Joining::snapshot || config.storage != StorageEngine::rocksdb ||
+      view.genesis_number() == 0 || (!view.head().lacks_state && view.proposal_head(1)))
+    return archive;
+  auto file = ConfigFile::load(config.folder + "/config.ini");  // NodeConfig does not tell "no" from an absent key.
+  archive.backfill = file && !file->find("archive", "backfill");
+  return archive;
 }
 
 // Rejects a pair's database. Only etcd knows which one has all votes, because the last primary may have been replaced.
@@ -183,8 +196,9 @@ Result<void> GroupSlot::start(const NodeConfig& config, const GroupFolder& group
     running_->remote_reads.emplace(kRemoteReadThreads);
   }
   const std::string keys_file = is_encrypted(config) ? keys_file_in(config.folder) : "";
+  const ArchiveConfig retention = archive_config_for(config, *running_->host->view());
   running_->archiver.emplace(*running_->host, index_, network.send,
-                             archive::ArchiverContext{config.archive, keys_file, metrics_, log_.with("archive")});
+                             archive::ArchiverContext{retention, keys_file, metrics_, log_.with("archive")});
   network.facts = [of_process = std::move(network.facts), &group = *running_] {
     NetworkFacts facts = of_process();
     facts.other_genesis = group.genesis.differences();
