@@ -132,6 +132,19 @@ void pool_status(const Group& group, Params& params, Reply reply);
 void pool_content(const Group& group, Params& params, Reply reply);
 void pool_inspect(const Group& group, Params& params, Reply reply);
 void pool_content_from(const Group& group, Params& params, Reply reply);
+void pool_besu_statistics(const Group& group, Params& params, Reply reply);
+void pool_besu_hashes(const Group& group, Params& params, Reply reply);
+void pool_besu_transactions(const Group& group, Params& params, Reply reply);
+
+// validators.cpp
+void get_validators(const Group& group, Params& params, Reply reply);
+void get_signer_metrics(const Group& group, Params& params, Reply reply);
+void clique_status(const Group& group, Params& params, Reply reply);
+void no_votes(const Group& group, Params& params, Reply reply);
+void node_address(const Group& group, Params& params, Reply reply);
+void is_validator(const Group& group, Params& params, Reply reply);
+void node_info(const Group& group, Params& params, Reply reply);
+void list_peers(const Group& group, Params& params, Reply reply);
 
 // simulate.cpp
 void simulate(const Group& group, Params& params, Reply reply);

@@ -16,6 +16,7 @@ constexpr Param kBlockOverrides{"block overrides", block_overrides, false}, kFil
 constexpr Param kSigned{"signed transaction", data}, kOptions{"options", Type::trace_options, false};
 constexpr Param kFilterId{"filter id", quantity}, kFull{"with transactions", boolean, false};
 constexpr Param kPageSize{"page size", number}, kTraceTypeList{"trace types", any};
+constexpr Param kFirstBlock{"first block", block_number, false}, kEndBlock{"end block", block_number, false};
 
 constexpr Method<Group> kMethods[] = {
     // clang-format off: a table
@@ -39,6 +40,33 @@ constexpr Method<Group> kMethods[] = {
     {"txpool_content", kPool, {}, any, pool_content, "Lists the transactions in the pool by sender and nonce", kTooMuch, true},
     {"txpool_inspect", kPool, {}, any, pool_inspect, "Summarises each transaction in the pool in one line", kTooMuch, true},
     {"txpool_contentFrom", kPool, {{kAddress}}, any, pool_content_from, "Lists one sender's transactions in the pool", kTooMuch, true},
+    {"txpool_besuStatistics", kPool, {}, any, pool_besu_statistics, "Counts the pool's transactions, all as `remoteCount`", kNever, true},
+    {"txpool_besuTransactions", kPool, {}, any, pool_besu_hashes, "Lists the hashes of the pool's transactions, without arrival times", kTooMuch, true},
+    {"txpool_besuPendingTransactions", kPool, {{{"limit", number, false}}}, any, pool_besu_transactions,
+     "Lists the pool's transactions; Besu's filters are not supported", kTooMuch, true},
+
+    {"admin_nodeInfo", kNodeStatus, {}, any, node_info, "Returns this node's ID, version and latest block, without its network address"},
+    {"admin_peers", kNodeStatus, {}, any, list_peers, "Lists the group's connected members, without their network addresses"},
+    {"qbft_getValidatorsByBlockNumber", kNodeStatus, {{kNumber}}, any, get_validators,
+     "Lists the accounts of a block's sealers; `latest` gives the current ones, and an imported block an error", kNotKept},
+    {"qbft_getValidatorsByBlockHash", kNodeStatus, {{kBlockHash}}, any, get_validators, "Like `qbft_getValidatorsByBlockNumber`, by hash", kNotKept},
+    {"qbft_getSignerMetrics", kNodeStatus, {{kFirstBlock, kEndBlock}}, any, get_signer_metrics,
+     "Counts each sealer's proposals in up to 1,000 blocks before the end block (default: the last 100); skips imported blocks", kNotKept | kTooMuch, true},
+    {"qbft_getPendingVotes", kNodeStatus, {}, any, no_votes, "Always empty: members change by governance proposal"},
+    {"ibft_getValidatorsByBlockNumber", kNodeStatus, {{kNumber}}, any, get_validators, "Same as `qbft_getValidatorsByBlockNumber`", kNotKept},
+    {"ibft_getValidatorsByBlockHash", kNodeStatus, {{kBlockHash}}, any, get_validators, "Same as `qbft_getValidatorsByBlockHash`", kNotKept},
+    {"ibft_getSignerMetrics", kNodeStatus, {{kFirstBlock, kEndBlock}}, any, get_signer_metrics, "Same as `qbft_getSignerMetrics`", kNotKept | kTooMuch, true},
+    {"ibft_getPendingVotes", kNodeStatus, {}, any, no_votes, "Always empty"},
+    {"clique_getSigners", kNodeStatus, {{kBlock}}, any, get_validators, "Same as `qbft_getValidatorsByBlockNumber`", kNotKept},
+    {"clique_getSignersAtHash", kNodeStatus, {{kBlockHash}}, any, get_validators, "Same as `qbft_getValidatorsByBlockHash`", kNotKept},
+    {"clique_getSignerMetrics", kNodeStatus, {{kFirstBlock, kEndBlock}}, any, get_signer_metrics, "Same as `qbft_getSignerMetrics`", kNotKept | kTooMuch, true},
+    {"clique_status", kNodeStatus, {}, any, clique_status, "Counts each sealer's proposals in the last 64 blocks; `inturnPercent` is always 100", kNotKept, true},
+    {"clique_proposals", kNodeStatus, {}, any, no_votes, "Always empty"},
+    {"istanbul_getValidators", kNodeStatus, {{kBlock}}, any, get_validators, "Same as `qbft_getValidatorsByBlockNumber`", kNotKept},
+    {"istanbul_getValidatorsAtHash", kNodeStatus, {{kBlockHash}}, any, get_validators, "Same as `qbft_getValidatorsByBlockHash`", kNotKept},
+    {"istanbul_isValidator", kNodeStatus, {}, boolean, is_validator, "Returns whether this node is a sealer now"},
+    {"istanbul_nodeAddress", kNodeStatus, {}, address, node_address, "Returns the account of this node's key"},
+    {"istanbul_candidates", kNodeStatus, {}, any, no_votes, "Always empty"},
 
     {"eth_gasPrice", kStatus, {}, quantity, gas_price, "Returns the group's gas price (zero by default)"},
     {"eth_maxPriorityFeePerGas", kStatus, {}, quantity, gas_price, "Same as `eth_gasPrice`, because the base fee is zero"},

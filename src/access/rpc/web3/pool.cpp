@@ -55,7 +55,44 @@ void answer_everybody(const Group& group, Reply reply, WriteTransaction write) {
                    }));
 }
 
+void write_besu_hash(JsonWriter& json, const Transaction& tx) {
+  json.begin_object().key("hash").hex(tx.hash).key("isReceivedFromLocalSource").boolean(false).end_object();
+}
+
+void answer_list(const Group& group, Reply reply, std::uint64_t limit, WriteTransaction write) {
+  group.node->send(port::GetPool{.with_transactions = true},
+                   answer_with(std::move(reply), node_error, [limit, write](const port::GetPool::Reply& pool) {
+                     JsonWriter json;
+                     json.begin_array();
+                     std::uint64_t count = 0;
+                     for (const auto* list : {&pool.pending, &pool.queued})
+                       for (const Transaction& tx : *list)
+                         if (tx.kind == TransactionKind::web3 && count++ < limit) write(json, tx);
+                     return json.end_array().take();
+                   }));
+}
+
+constexpr std::uint64_t kNoLimit = std::numeric_limits<std::uint64_t>::max();
+
 }  // namespace
+
+// Besu's own pool also gives -1 as its size, because it is limited in bytes.
+void pool_besu_statistics(const Group& group, Params&, Reply reply) {
+  group.node->send(port::GetPool{}, answer_with(std::move(reply), node_error, [](const port::GetPool::Reply& pool) {
+                     return fmt::format(R"({{"maxSize":-1,"localCount":0,"remoteCount":{}}})",
+                                        pool.pending_count + pool.queued_count);
+                   }));
+}
+
+void pool_besu_hashes(const Group& group, Params&, Reply reply) {
+  answer_list(group, std::move(reply), kNoLimit, write_besu_hash);
+}
+
+void pool_besu_transactions(const Group& group, Params& params, Reply reply) {
+  const std::uint64_t limit = params.has(0) ? params.quantity(0, "limit") : kNoLimit;
+  if (params.ok()) answer_list(group, std::move(reply), limit, write_whole);
+  else reply(params.refusal());
+}
 
 void pool_status(const Group& group, Params&, Reply reply) {
   group.node->send(port::GetPool{}, answer_with(std::move(reply), node_error, [](const port::GetPool::Reply& pool) {

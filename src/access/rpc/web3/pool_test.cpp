@@ -24,6 +24,15 @@ TEST(Web3Pool, ShowsWhatWaitsBySenderAndNonce) {
             (Json{{"pending", Json::object()}, {"queued", Json::object()}}));
 }
 
+TEST(Web3Pool, AnswersInBesusShapes) {
+  Asked ask;
+  const std::string hash = to_hex0x(ask.node.transaction(0).hash);
+  EXPECT_EQ(ask.web3("txpool_besuStatistics", Json::array())["result"]["remoteCount"], 4);
+  EXPECT_EQ(ask.web3("txpool_besuTransactions", Json::array())["result"][0]["hash"], hash);
+  EXPECT_EQ(ask.web3("txpool_besuPendingTransactions", Json::array({5}))["result"][0]["hash"], hash);
+  EXPECT_EQ(ask.web3("txpool_besuPendingTransactions", Json::array({0}))["result"], Json::array());
+}
+
 const Json kCall = {{"to", "0x" + std::string(40, '2')}, {"nonce", "0x4"}};
 
 TEST(Web3Simulate, AnswersABlockWithItsCalls) {
