@@ -218,6 +218,8 @@ pub extern "C" fn bridge_replay_new(rules: &Rules, table: &'static Callbacks, ho
     ctx.cfg.tx_chain_id_check = false;
     // Clients adopted EIP-3607 without a fork, and GoQuorum never did.
     ctx.cfg.disable_eip3607 = true;
+    // Besu's `pertxgaslimit` lifts the cap of EIP-7825, which changes no result of a transaction that was sealed.
+    ctx.cfg.tx_gas_limit_cap = Some(u64::MAX);
     ctx.cfg.limit_contract_code_size = Some(rules.code_size_max);
     ctx.cfg.limit_contract_initcode_size = Some(INIT_CODE_SIZE_MAX);
     let mut evm = ctx.build_mainnet();

@@ -153,7 +153,7 @@ Result<void> compare_with_header(const ChainConfig& config, const OldBlock& bloc
     return mismatch(
         Code::execution_failed, field, in_header, computed,
         fmt::format("It applied {}'s rules for {} and {}. Probably {} in the genesis file differs from what "
-                    "the chain's nodes use",
+                    "the chain's nodes use, or `init` needs --client",
                     name_of(config.client), name_of(block.rules.consensus), name_of(block.rules.fork), keys));
   };
   const ImportedBlockInfo& header = block.header;

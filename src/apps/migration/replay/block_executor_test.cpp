@@ -102,6 +102,31 @@ TEST(BlockExecutor, AcceptsBesusBftBlocksWithAndWithoutSystemCalls) {
   EXPECT_EQ(chain.totals().transactions, 3u);
 }
 
+TEST(BlockExecutor, AcceptsGethsCliqueBlocksWithAndWithoutShanghai) {
+  TestOldChain chain(Consensus::clique, 1, R"({"config": {"londonBlock": 0, "shanghaiTime": 0}, "baseFeePerGas": 0})");
+  EXPECT_TRUE(chain.last_header().withdrawals_root.has_value());
+  // Shanghai charges 2 gas for each word of init code.
+  for (const auto& [reading, gas] : {std::pair{Reading::usual, 53'004u}, std::pair{Reading::literal, 53'006u}}) {
+    const auto edit = [](ImportedBlockInfo& header) { header.withdrawals_root.reset(); };
+    ASSERT_TRUE(chain.add({.transactions = {chain.transaction({}, 0, Bytes{0})}, .edit = edit, .reading = reading}));
+    EXPECT_EQ(chain.last_header().gas_used, gas);
+  }
+}
+
+TEST(BlockExecutor, AcceptsBesusRewardsFromADatedForkOnOrByHeight) {
+  TestOldChain chain(Consensus::qbft, 1, R"({"baseFeePerGas": 0, "config": {"londonBlock": 0, "shanghaiTime": 1002,
+      "qbft": {"blockreward": "1"}, "transitions": {"qbft": [{"block": 8, "blockreward": "10"}]}}})");
+  for (const auto& [reading, total] : {std::pair{Reading::usual, 1u}, {Reading::usual, 11u}, {Reading::literal, 12u}}) {
+    ASSERT_TRUE(chain.add({.reading = reading}));
+    EXPECT_EQ(balance_of(chain, chain.address(0)), U256(total));
+  }
+}
+
+TEST(BlockExecutor, AcceptsASealedTransactionAboveOsakasGasCap) {
+  TestOldChain chain(Consensus::qbft, 1, R"({"config": {"londonBlock": 0, "osakaTime": 0}, "baseFeePerGas": 0})");
+  EXPECT_TRUE(chain.add({.transactions = {chain.transaction(kOther, 1, {}, 0, 20'000'000)}}));
+}
+
 TEST(BlockExecutor, MetersStorageAsEip1283OnlyInConstantinople) {
   // The code, the original value, and the gas and refund that the EIP's test cases state.
   const std::tuple<const char*, int, std::uint64_t, std::uint64_t> cases[] = {

@@ -4,6 +4,7 @@
 
 #include <nlohmann/json.hpp>
 
+#include "apps/migration/replay/client_keys.hpp"
 #include "apps/migration/replay/json_section.hpp"
 #include "base/lower_case.hpp"
 
@@ -43,69 +44,35 @@ constexpr ForkKey kForkKeys[] = {
     {"bpo4Time", Fork::osaka, 13'739'630},
     {"bpo5Time", Fork::osaka},
 };
-// The other keys that look like a fork or a consensus engine, but are read elsewhere or do not change execution.
-constexpr std::string_view kOtherKeys[] = {"eip155block",
-                                           "qip714block",
-                                           "privacyenhancementsblock",
-                                           "privacyprecompileblock",
-                                           "enablegaspriceblock",
-                                           "maxcodesizechangeblock",
-                                           "ethash",
-                                           "clique",
-                                           "istanbul",
-                                           "ibft",
-                                           "ibft2",
-                                           "qbft",
-                                           "transitions",
-                                           "blobschedule",
-                                           "discovery",
-                                           "checkpoint"};
-
-bool has_any(const std::optional<JsonSection>& section, std::initializer_list<std::string_view> keys) {
-  return section && std::ranges::any_of(keys, [&](std::string_view key) { return section->has(key); });
-}
-
-Client detect_client(const JsonSection& config) {
-  const auto qbft = config.section("qbft");
-  const nlohmann::json* transitions = config.find("transitions");
-  // Besu ignores GoQuorum's keys, so its own decide first.
-  if (has_any(qbft, {"startBlock"}) || has_any(config, {"ibft2", "zeroBaseFee", "fixedBaseFee"}) ||
-      (transitions && transitions->is_object()))
-    return Client::besu;
-  const bool is_quorum = config.flag("isQuorum") == true;
-  if (qbft && !is_quorum && has_any(config, {"londonBlock", "shanghaiTime"})) return Client::besu;
-  if (is_quorum || (transitions && transitions->is_array()) ||
-      has_any(config, {"istanbul", "ibft", "txnSizeLimit", "maxCodeSize", "maxCodeSizeConfig", "isMPS"}) ||
-      has_any(qbft, {"policy", "ceil2Nby3Block", "beneficiaryMode", "validatorSelectionMode"}))
-    return Client::goquorum;
-  if (qbft || transitions || has_any(config.section("clique"), {"blockPeriodSeconds", "epochLength"}) ||
-      has_any(config.section("ethash"), {"fixedDifficulty"}) ||
-      has_any(config, {"contractSizeLimit", "constantinopleFixBlock"}))
-    return Client::besu;
-  return Client::geth;
-}
 
 // Turns each key into a RuleChange. GoQuorum's and Besu's sources decide what the keys mean, also where they differ.
 class ConfigReader {
  public:
-  explicit ConfigReader(const JsonSection& json) : json_(json) {}
+  ConfigReader(const JsonSection& json, std::optional<Client> client) : json_(json), is_guess_(!client) {
+    config_.client = client ? *client : detect_client(json_);
+  }
 
   ChainConfig read() && {
-    config_.client = detect_client(json_);
+    config_.ignored_keys = ignored_keys(config_.client, json_);
     config_.is_quorum = config_.client == Client::goquorum && json_.flag("isQuorum").value_or(true);
-    config_.chain_id = json_.number("chainId").value_or(0);
-    if (config_.chain_id == 0) json_.reject("chainId", "is missing or zero");
-    config_.terminal_total_difficulty = json_.big_number("terminalTotalDifficulty");
+    config_.chain_id = json_.number("chainId").value_or(default_chain_id());
+    if (config_.chain_id == 0)
+      json_.reject("chainId",
+                   "is missing or zero, but a group needs a chain ID. Add the one that the group should have");
+    if (reads("terminalTotalDifficulty"))
+      config_.terminal_total_difficulty = json_.big_number("terminalTotalDifficulty");
     for (const auto& [key, standard] :
          {std::pair{"withdrawalRequestContractAddress", "00000961Ef480Eb55e80D19ad83579A64c007002"},
           std::pair{"consolidationRequestContractAddress", "0000BBdDc7CE488642fb579F8B00f3a590007251"}})
-      config_.request_contracts.push_back(json_.address(key).value_or(json_.parse_address(key, standard)));
+      config_.request_contracts.push_back(
+          (reads(key) ? json_.address(key) : std::nullopt).value_or(json_.parse_address(key, standard)));
     read_forks();
     read_unsupported();
     read_code_size();
-    if (const auto clique = json_.section("clique")) start_consensus(Consensus::clique, *clique, {});
+    const bool is_besu_bft = config_.client == Client::besu && (json_.has("ibft2") || json_.has("qbft"));
+    if (const auto clique = json_.section("clique"); clique && !is_besu_bft) read_clique(*clique);
     else if (config_.client == Client::goquorum) read_goquorum();
-    else read_besu();
+    else if (config_.client == Client::besu) read_besu();
     if (config_.client == Client::goquorum) {
       for (const JsonSection& transition : json_.sections("transitions")) read_goquorum_transition(transition);
       if (config_.rules_at(0, 0).consensus == Consensus::ethash)
@@ -121,12 +88,29 @@ class ConfigReader {
   struct When {
     std::uint64_t from = 0;
     bool is_time = false;
+    std::optional<Reading> only_in = {};
   };
+
+  bool reads(std::string_view key) const { return reads_key(config_.client, key); }
+
+  // Only Besu has defaults, and not for proof of work.
+  std::uint64_t default_chain_id() const {
+    if (config_.client != Client::besu) return 0;
+    if (json_.has("ibft2") || json_.has("qbft")) return 1;
+    return json_.has("clique") ? 4 : 0;
+  }
+
+  // A block number or a timestamp. geth accepts any size.
+  std::optional<std::uint64_t> start_of(std::string_view key) const {
+    const auto value = reads(key) ? json_.big_number(key) : std::nullopt;
+    return value ? std::optional(value->fits_u64() ? value->limbs[0] : kNever) : std::nullopt;
+  }
 
   // Schedules `value` for a member of the rules, if there is a value.
   template <class T>
   void set(When when, T Rules::* member, const std::type_identity_t<std::optional<T>>& value) {
-    if (value) config_.changes.push_back({when.from, when.is_time, [=](Rules& rules) { rules.*member = *value; }});
+    if (!value) return;
+    config_.changes.push_back({when.from, when.is_time, when.only_in, [=](Rules& rules) { rules.*member = *value; }});
   }
   void set_beneficiary(When when, const std::optional<Address>& beneficiary) {
     set(when, &Rules::beneficiary, std::make_optional(beneficiary));
@@ -147,12 +131,11 @@ class ConfigReader {
 
   void read_forks() {
     const bool is_besu = config_.client == Client::besu;
-    const bool has_free_blobs = json_.flag("zeroBaseFee") == true || json_.flag("fixedBaseFee") == true;
-    const auto schedule = json_.section("blobSchedule");
+    const bool has_free_blobs = is_besu && (json_.flag("zeroBaseFee") == true || json_.flag("fixedBaseFee") == true);
+    const auto schedule = reads("blobSchedule") ? json_.section("blobSchedule") : std::nullopt;
     for (auto [key, fork, fraction] : kForkKeys) {
-      const auto from = json_.number(key);
-      if (!from || (config_.client == Client::goquorum && fork > Fork::berlin)) continue;
-      if (fork == Fork::paris && !is_besu) continue;
+      const auto from = start_of(key);
+      if (!from || (fork == Fork::paris && !is_besu)) continue;
       if (fork == Fork::constantinople && !is_besu && !json_.has("petersburgBlock")) fork = Fork::petersburg;
       const When when{*from, key.ends_with("Time")};
       set(when, &Rules::fork, fork);
@@ -164,17 +147,15 @@ class ConfigReader {
   }
 
   void read_unsupported() {
-    if (json_.number("evmStackSize").value_or(1024) != 1024)
+    if (reads("evmStackSize") && json_.number("evmStackSize").value_or(1024) != 1024)
       json_.reject("evmStackSize", "only the standard size of 1024 is supported", Code::not_supported);
-    if (in_lower_case(json_.text("ecCurve").value_or("secp256k1")) != "secp256k1")
+    if (reads("ecCurve") && in_lower_case(json_.text("ecCurve").value_or("secp256k1")) != "secp256k1")
       json_.reject("ecCurve", "only secp256k1 is supported", Code::not_supported);
     for (const auto& [name, value] : json_.node().get_ref<const nlohmann::json::object_t&>()) {
       const std::string key = in_lower_case(name);
-      const auto is_fork = [&](const ForkKey& fork) { return in_lower_case(fork.key) == key; };
-      if (std::ranges::count(kOtherKeys, key) > 0 || std::ranges::any_of(kForkKeys, is_fork)) continue;
-      if (value.is_object() || (key.ends_with("atgenesis") && value == true))
-        json_.reject(name, "is not supported", Code::not_supported);
-      const auto from = key.ends_with("block") || key.ends_with("time") ? json_.number(name) : std::nullopt;
+      if (!is_unsupported_fork(config_.client, key)) continue;
+      if (value == true) json_.reject(name, "is not supported", Code::not_supported);
+      const auto from = key.ends_with("atgenesis") ? std::nullopt : start_of(name);
       // The DAO fork changes balances in its own block, and block 0 is not executed.
       const bool applies_dao_fork = config_.client == Client::besu || json_.flag("daoForkSupport") == true;
       if (!from || (key == "daoforkblock" && (from == 0u || !applies_dao_fork))) continue;
@@ -182,12 +163,20 @@ class ConfigReader {
     }
   }
 
+  // If the client is only a guess, the headers may still show that another client's limit applied.
+  std::optional<Reading> reading_of(std::string_view key) const {
+    return reads(key) ? std::nullopt : std::optional(Reading::literal);
+  }
+
   void set_code_size_kib(std::uint64_t block, std::optional<std::uint64_t> size) {
-    if (size) set({block}, &Rules::code_size_max, std::clamp<std::size_t>(*size, 24, 1u << 20) * 1024);
+    const When when{block, false, reading_of("maxCodeSize")};
+    if (size) set(when, &Rules::code_size_max, std::clamp<std::size_t>(*size, 24, 1u << 20) * 1024);
   }
 
   void read_code_size() {
-    set({}, &Rules::code_size_max, positive(json_, "contractSizeLimit"));
+    if (reads("contractSizeLimit") || is_guess_)
+      set({.only_in = reading_of("contractSizeLimit")}, &Rules::code_size_max, positive(json_, "contractSizeLimit"));
+    if (!reads("maxCodeSize") && !is_guess_) return;
     const auto steps = json_.sections("maxCodeSizeConfig");
     for (const JsonSection& step : steps) set_code_size_kib(block_of(step), step.number("size"));
     if (steps.empty())
@@ -195,8 +184,20 @@ class ConfigReader {
   }
 
   void read_periods(const JsonSection& section, When when) {
-    for (const auto* key : {"epoch", "epochLength"}) set(when, &Rules::epoch_length, positive(section, key));
-    for (const auto* key : {"period", "blockPeriodSeconds"}) set(when, &Rules::block_period_s, positive(section, key));
+    set(when, &Rules::epoch_length, positive(section, "epochLength"));
+    set(when, &Rules::block_period_s, positive(section, "blockPeriodSeconds"));
+  }
+
+  // The client's own keys come last, and so decide. The others count only if the client is a guess.
+  void read_clique(const JsonSection& section) {
+    const bool is_besu = config_.client == Client::besu;
+    set({}, &Rules::consensus, Consensus::clique);
+    if (!is_besu && is_guess_) read_periods(section, {});
+    if (!is_besu || is_guess_) {
+      set({}, &Rules::epoch_length, positive(section, "epoch"));
+      set({}, &Rules::block_period_s, positive(section, "period"));
+    }
+    if (is_besu) read_periods(section, {});
   }
 
   void start_consensus(Consensus consensus, const JsonSection& section, When when) {
@@ -205,6 +206,11 @@ class ConfigReader {
     read_periods(section, when);
     // Without the key, only the deprecated section "istanbul" keeps the older quorum.
     const bool is_deprecated = &section.node() == json_.find("istanbul");
+    if (is_deprecated) set(when, &Rules::epoch_length, positive(section, "epoch"));
+    if (config_.client == Client::besu && consensus != Consensus::istanbul) {
+      set(when, &Rules::has_2f_plus_1_quorum, false);
+      return;
+    }
     const std::uint64_t change = section.number("ceil2Nby3Block").value_or(is_deprecated ? kNever : 0);
     set(when, &Rules::has_2f_plus_1_quorum, change > when.from);
     if (change > when.from) set({change}, &Rules::has_2f_plus_1_quorum, false);
@@ -234,12 +240,18 @@ class ConfigReader {
   void read_besu_transition(const JsonSection& transition) {
     // The key "block" is a timestamp if the latest fork up to that value is scheduled by time.
     const When when{block_of(transition), std::prev(forks_.upper_bound(block_of(transition)))->second};
+    const When as_written{when.from, when.is_time && when.from >= kTimestampMin};
     set(when, &Rules::block_period_s, positive(transition, "blockPeriodSeconds"));
-    set(when, &Rules::block_reward, transition.big_number("blockReward"));
-    if (transition.has("miningBeneficiary")) set_beneficiary(when, transition.address("miningBeneficiary"));
+    std::vector<When> starts{as_written, {when.from, when.is_time, Reading::usual}};
+    // A fork that is scheduled by time also includes every transition with a smaller value, whatever the height.
+    const auto dated = std::find_if(forks_.lower_bound(when.from), forks_.end(), [](auto fork) { return fork.second; });
+    if (dated != forks_.end()) starts.push_back({dated->first, true, Reading::usual});
+    for (const When& start : starts) {
+      set(start, &Rules::block_reward, transition.big_number("blockReward"));
+      if (transition.has("miningBeneficiary")) set_beneficiary(start, transition.address("miningBeneficiary"));
+    }
     // Older releases changed the mode by block number even then.
-    if (transition.has("validatorSelectionMode"))
-      read_validator_mode(transition, {when.from, when.is_time && when.from >= kTimestampMin});
+    if (transition.has("validatorSelectionMode")) read_validator_mode(transition, as_written);
     set_validators(when.from, transition);
   }
 
@@ -289,6 +301,7 @@ class ConfigReader {
   }
 
   const JsonSection& json_;
+  const bool is_guess_;
   ChainConfig config_;
   std::map<std::uint64_t, bool> forks_{{0, false}};  // Whether the last fork at each value is scheduled by time.
 };
@@ -296,6 +309,12 @@ class ConfigReader {
 }  // namespace
 
 std::string_view name_of(Client client) { return std::array{"geth", "Besu", "GoQuorum"}[std::to_underlying(client)]; }
+
+std::optional<Client> client_named(std::string_view name) {
+  for (const Client client : {Client::geth, Client::besu, Client::goquorum})
+    if (in_lower_case(name_of(client)) == in_lower_case(name)) return client;
+  return std::nullopt;
+}
 
 std::string_view name_of(Consensus consensus) {
   return std::array{
@@ -311,10 +330,11 @@ std::string_view name_of(Fork fork) {
   return kNames[std::to_underlying(fork)];
 }
 
-Rules ChainConfig::rules_at(std::uint64_t number, std::uint64_t timestamp, bool is_after_merge) const {
+Rules ChainConfig::rules_at(std::uint64_t number, std::uint64_t timestamp, bool is_after_merge, Reading reading) const {
   Rules rules;
   for (const RuleChange& change : changes)
-    if (change.from <= (change.is_time ? timestamp : number)) change.apply(rules);
+    if (change.from <= (change.is_time ? timestamp : number) && change.only_in.value_or(reading) == reading)
+      change.apply(rules);
   // Besu needs no terminal total difficulty: its later forks imply the merge.
   if (is_after_merge || (rules.consensus == Consensus::ethash && rules.fork >= Fork::shanghai)) {
     rules.consensus = Consensus::proof_of_stake;
@@ -322,6 +342,9 @@ Rules ChainConfig::rules_at(std::uint64_t number, std::uint64_t timestamp, bool 
     rules.beneficiary.reset();
     rules.uses_validator_contract = false;
   }
+  // geth 1.13.15 applies the forks after London only once the chain has merged.
+  if (client == Client::geth && rules.consensus == Consensus::clique && reading == Reading::usual)
+    rules.fork = std::min(rules.fork, Fork::london);
   if (rules.consensus == Consensus::ethash)
     rules.block_reward = (rules.fork >= Fork::constantinople ? 2 : rules.fork == Fork::byzantium ? 3 : 5) * kEther;
   else if (rules.consensus != Consensus::qbft && rules.consensus != Consensus::ibft2) rules.block_reward = {};
@@ -347,8 +370,8 @@ bool has_same_seal_rules(const ChainConfig& a, const ChainConfig& b, std::uint64
                     b.validator_sets.upper_bound(number));
 }
 
-Result<ChainConfig> read_chain_config(const JsonSection& config) {
-  ChainConfig chain = ConfigReader(config).read();
+Result<ChainConfig> read_chain_config(const JsonSection& config, std::optional<Client> client) {
+  ChainConfig chain = ConfigReader(config, client).read();
   TRY(config.result());
   return chain;
 }

@@ -4,6 +4,7 @@
 
 #include <nlohmann/json.hpp>
 
+#include "apps/migration/replay/client_keys.hpp"
 #include "apps/migration/replay/json_section.hpp"
 #include "base/hex.hpp"
 #include "base/text_encoding.hpp"
@@ -13,6 +14,8 @@
 
 namespace hanse::replay {
 namespace {
+
+constexpr std::string_view kClientKey = "hanseClient";  // In GenesisFile::config_text.
 
 const nlohmann::json::object_t& members_of(const JsonSection& section) {
   return section.node().get_ref<const nlohmann::json::object_t&>();
@@ -37,10 +40,10 @@ ImportedBlockInfo read_genesis_header(const JsonSection& root, const JsonSection
   const Hash nonce = U256(root.number("nonce", is_besu).value_or(0)).to_be();
   header.nonce = FixedBytes<8>::of(BytesView(nonce).last(8));
   if (header.gas_limit == 0) header.gas_limit = is_goquorum ? 800'000'000 : 4'712'388;
-  if (root.number("number").value_or(0) != 0) root.reject("number", "must be 0", Code::not_supported);
+  if (!is_besu && root.number("number").value_or(0) != 0) root.reject("number", "must be 0", Code::not_supported);
 
-  const Fork fork = chain.rules_at(0, header.timestamp).fork;
-  const auto base_fee = root.big_number("baseFeePerGas");
+  const Fork fork = chain.rules_at(0, header.timestamp, false, Reading::literal).fork;
+  const auto base_fee = is_goquorum ? std::nullopt : root.big_number("baseFeePerGas");
   const bool has_base_fee = is_besu ? base_fee || config.number("londonBlock") == 0u : fork >= Fork::london;
   if (!has_base_fee) return header;  // An encoded header ends at its first absent field.
   header.base_fee = base_fee.value_or(U256(1'000'000'000));
@@ -58,7 +61,7 @@ using GenesisRows = std::vector<std::pair<Bytes, Bytes>>;
 
 void read_genesis_account(const Address& address, const JsonSection& json, bool is_besu, GenesisRows& rows) {
   state::Account account{json.big_number("balance").value_or(U256()), json.number("nonce", is_besu).value_or(0)};
-  if (Bytes code = json.bytes("code"); !code.empty()) {
+  if (Bytes code = json.bytes("code", is_besu); !code.empty()) {
     account.code_hash = keccak256(code);
     rows.emplace_back(to_bytes(state::code_key(*account.code_hash)), std::move(code));
   }
@@ -74,13 +77,18 @@ void read_genesis_account(const Address& address, const JsonSection& json, bool 
   }
 }
 
-Result<GenesisFile> read_genesis(std::string_view text) {
+Result<GenesisFile> read_genesis(std::string_view text, std::optional<Client> client) {
   const nlohmann::json json = TRY(parse_json_exactly(text));
   std::optional<Error> error;
   const JsonSection root(json, "", error);
   const auto config = root.section("config");
   if (!config) return fail(Code::bad_config, "the section \"config\" is missing; use the file that created the chain");
-  GenesisFile genesis{TRY(read_chain_config(*config)), "{\"config\": " + config->node().dump(2) + "}\n"};
+  if (!client) client = client_named(root.text(kClientKey).value_or(""));
+  // A saved configuration has no extraData.
+  if (!client && root.has("extraData")) client = correct_client(*config, root.bytes("extraData"));
+  nlohmann::json saved = {{"config", config->node()}};
+  if (client) saved[std::string(kClientKey)] = std::string(name_of(*client));
+  GenesisFile genesis{TRY(read_chain_config(*config, client)), saved.dump(2) + "\n"};
   genesis.header = read_genesis_header(root, *config, genesis.config);
 
   GenesisRows rows;
@@ -105,8 +113,8 @@ Result<GenesisFile> read_genesis(std::string_view text) {
 
 }  // namespace
 
-Result<GenesisFile> parse_genesis_file(std::string_view saved, const std::string& name) {
-  auto genesis = read_genesis(TRY(decode_text(saved, name)));
+Result<GenesisFile> parse_genesis_file(std::string_view saved, const std::string& name, std::optional<Client> client) {
+  auto genesis = read_genesis(TRY(decode_text(saved, name)), client);
   if (!genesis) return fail(genesis.error(), "{}: {}", name, genesis.error().text);
   return genesis;
 }

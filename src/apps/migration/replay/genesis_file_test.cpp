@@ -12,8 +12,8 @@ namespace {
 
 constexpr const char* kAccount = "00000000000000000000000000000000000000aB";
 
-Result<GenesisFile> with_config(std::string_view keys) {
-  return parse_genesis_file(fmt::format(R"({{"config": {{"chainId": 5, {}}}}})", keys), "genesis.json");
+Result<GenesisFile> with_config(std::string_view keys, std::optional<Client> client = {}) {
+  return parse_genesis_file(fmt::format(R"({{"config": {{"chainId": 5, {}}}}})", keys), "genesis.json", client);
 }
 
 TEST(GenesisFile, ReadsTheSameChainHoweverItIsWritten) {
@@ -68,6 +68,57 @@ TEST(GenesisFile, TrustsBesusOwnKeysOverThoseThatBesuIgnores) {
     EXPECT_EQ(with_config(keys).value().config.client, Client::besu) << keys;
 }
 
+TEST(GenesisFile, RecognisesTheClientDespiteLeftoversAndRemembersIt) {
+  const auto client_of = [](std::string_view keys, std::string_view extra_data) {
+    const auto text = fmt::format(R"({{"config": {{"chainId": 5, {}}}, "extraData": "{}"}})", keys, extra_data);
+    const GenesisFile genesis = parse_genesis_file(text, "file").value();
+    EXPECT_EQ(parse_genesis_file(genesis.config_text, "saved")->config.client, genesis.config.client);
+    return genesis.config.client;
+  };
+  const char* contract = R"("txnSizeLimit": 64, "qbft": {"validatorcontractaddress": "0x8888"})";
+  EXPECT_EQ(client_of(contract, "0xc580c0c080c0"), Client::besu);
+  EXPECT_EQ(client_of(contract, "0xc680c101c080c0"), Client::goquorum) << "block 0 lists a validator";
+  EXPECT_EQ(client_of(R"("txnSizeLimit": 64, "clique": {"blockperiodseconds": 5})", "0x"), Client::besu);
+  EXPECT_EQ(client_of(R"("contractSizeLimit": 1, "clique": {"period": 5})", "0x"), Client::geth);
+  EXPECT_EQ(client_of(R"("discovery": {}, "ethash": {})", "0x"), Client::besu);
+  EXPECT_EQ(client_of(R"("isQuorum": true, "qbft": {}, "contractSizeLimit": 1)", "0x"), Client::goquorum);
+}
+
+TEST(GenesisFile, ReadsOnlyTheKeysOfTheChosenClient) {
+  const char* keys = R"("contractSizeLimit": 30000, "maxCodeSize": 32, "londonBlock": 0, "parisBlock": 0, "bor": {},
+      "clique": {"epoch": 7, "epochlength": 9})";
+  const std::tuple<Client, std::size_t, std::uint64_t, Fork, std::vector<std::string>> cases[] = {
+      {Client::geth, 24'576, 7, Fork::london, {"clique.epochlength", "contractSizeLimit", "maxCodeSize"}},
+      {Client::besu, 30'000, 9, Fork::london, {"clique.epoch", "maxCodeSize"}},
+      {Client::goquorum, 32'768, 7, Fork::frontier, {"clique.epochlength", "contractSizeLimit", "londonBlock"}},
+  };
+  for (const auto& [client, code_size, epoch, fork, foreign] : cases) {
+    SCOPED_TRACE(name_of(client));
+    const ChainConfig config = parse_genesis_file(with_config(keys, client)->config_text, "saved").value().config;
+    const Rules rules = config.rules_at(1, 1);
+    EXPECT_EQ(std::tuple(rules.code_size_max, rules.epoch_length, rules.fork), std::tuple(code_size, epoch, fork));
+    EXPECT_EQ(rules.unsupported_key, "");
+    std::vector<std::string> ignored{"config.bor"};
+    for (const std::string& key : foreign) ignored.push_back("config." + key);
+    ignored.emplace_back("config.parisBlock");
+    EXPECT_EQ(config.ignored_keys, ignored);
+  }
+}
+
+TEST(GenesisFile, ToleratesWhatBesuTolerates) {
+  const auto plain = fmt::format(R"({{"config": {{"chainId": 1, "ibft2": {{}}}}, "gasLimit": 2,
+      "alloc": {{"{}": {{"balance": 2, "code": "0x0600"}}}}}})",
+                                 kAccount);
+  const GenesisFile expected = parse_genesis_file(plain, "plain").value();
+  const GenesisFile genesis = parse_genesis_file(R"({"config": {"ibft2": {}}, "gaslimit": 1, "gasLimit": 2,
+      "number": "0x1", "alloc": {"0xAB": {"balance": 1}, "ab": {"balance": 2, "code": "0x600"}}} trailing)",
+                                                 "other")
+                                  .value();
+  EXPECT_EQ(genesis.config.chain_id, 1u);
+  EXPECT_EQ(genesis.alloc, expected.alloc);
+  EXPECT_EQ(encode_header(genesis.header, {}), encode_header(expected.header, {}));
+}
+
 TEST(GenesisFile, SortsBesusTransitionsAndReadsThemAsTimesAfterShanghai) {
   const std::string transitions =
       R"("qbft": {}, "transitions": {"qbft": [{"block": 200, "blockreward": 2}, {"block": 100, "blockreward": 1}]})";
@@ -89,14 +140,14 @@ TEST(GenesisFile, PricesBlobsByTheSchedule) {
 
 TEST(GenesisFile, NamesTheKeyThatItCannotUse) {
   const std::pair<const char*, const char*> cases[] = {
-      {R"("evmStackSize": 2048)", "config.evmStackSize"},
-      {R"("ecCurve": "secp256r1")", "config.ecCurve"},
-      {R"("parlia": {})", "config.parlia: is not supported"},
+      {R"("qbft": {}, "evmStackSize": 2048)", "config.evmStackSize"},
+      {R"("qbft": {}, "ecCurve": "secp256r1")", "config.ecCurve"},
+      {R"("enableVerkleAtGenesis": true)", "config.enableVerkleAtGenesis: is not supported"},
       {R"("isQuorum": true)", "Raft"},
       {R"("londonBlock": -1)", "config.londonBlock: \"-1\""},
       {R"("londonBlock": 1e3)", "config.londonBlock: \"1e3\""},
-      {R"("chainid": 6)", "config.chainId: appears twice"},
-      {R"("qbft": {"miningbeneficiary": "0x12"})", "config.qbft.miningBeneficiary"},
+      {R"("chainid": 0)", "config.chainId: is missing or zero"},
+      {R"("qbft": {"miningbeneficiary": "0x1z"})", "config.qbft.miningBeneficiary"},
       {R"("qbft": {}, "transitions": [{"blockReward": 1}])", "config.transitions[0].block: is missing"},
       {R"("clique": [])", "config.clique: must be an object"},
       {"\n,", "line 2"},
@@ -108,7 +159,7 @@ TEST(GenesisFile, NamesTheKeyThatItCannotUse) {
   }
   EXPECT_TRUE(parse_genesis_file("[]", "file").error().text.starts_with("file: the section \"config\" is missing"));
   const auto twice =
-      fmt::format(R"({{"config": {{"chainId": 5}}, "alloc": {{"{0}": {{"balance": 1}}, "0x{0}": {{}}}}}})", kAccount);
+      fmt::format(R"({{"config": {{"chainId": 5}}, "alloc": {{"{}": {{"balance": 1}}, "0xab": {{}}}}}})", kAccount);
   EXPECT_TRUE(parse_genesis_file(twice, "file").error().text.contains("appears twice"));
 }
 

@@ -3,6 +3,7 @@
 #include "apps/migration/replay/json_section.hpp"
 
 #include <nlohmann/json.hpp>
+#include <unordered_map>
 
 #include "base/hex.hpp"
 #include "base/lower_case.hpp"
@@ -14,9 +15,20 @@ namespace {
 
 constexpr std::size_t kShownTextMax = 80;
 
-std::string with_quoted_numbers(std::string_view text) {
-  std::string quoted;
-  quoted.reserve(text.size());
+// The first spelling of each key of an object, by its lower-case form without "0x".
+using Spellings = std::unordered_map<std::string, std::string_view>;
+
+std::string_view first_spelling(std::string_view quoted_key, Spellings& spellings) {
+  const std::string key = in_lower_case(quoted_key.substr(1));
+  return spellings.try_emplace(key.substr(key.starts_with("0x") ? 2 : 0), quoted_key).first->second;
+}
+
+// Quotes numbers, spells a repeated key as it was spelt first, so that the parser keeps its last value, and drops what
+// follows the outermost object.
+std::string normalised(std::string_view text) {
+  std::string out;
+  out.reserve(text.size());
+  std::vector<Spellings> objects;
   for (std::size_t at = 0, end = 0; at < text.size(); at = end) {
     const bool is_number = text[at] == '-' || (text[at] >= '0' && text[at] <= '9');
     end = at + 1;
@@ -25,11 +37,24 @@ std::string with_quoted_numbers(std::string_view text) {
       while (end < text.size() && text[end] != '"') end += text[end] == '\\' ? 2 : 1;
       ++end;
     }
-    if (is_number) quoted += '"';
-    quoted += text.substr(at, end - at);
-    if (is_number) quoted += '"';
+    const std::string_view token = text.substr(at, end - at);
+    const std::size_t next = text[at] == '"' ? text.find_first_not_of(" \t\r\n", end) : text.npos;
+    const bool is_key = !objects.empty() && next != text.npos && text[next] == ':';
+    if (is_number) out += '"';
+    out += is_key ? first_spelling(token, objects.back()) : token;
+    if (is_number) out += '"';
+    if (text[at] == '{') objects.emplace_back();
+    if (text[at] != '}' || objects.empty()) continue;
+    objects.pop_back();
+    if (objects.empty()) break;
   }
-  return quoted;
+  return out;
+}
+
+// Besu pads hexadecimal digits on the left.
+std::string padded(std::string_view hex, std::size_t digit_count) {
+  if (hex.starts_with("0x") || hex.starts_with("0X")) hex.remove_prefix(2);
+  return std::string(digit_count - std::min(digit_count, hex.size()), '0').append(hex);
 }
 
 std::string shown(std::string_view text) { return printable(text.substr(0, kShownTextMax)); }
@@ -39,7 +64,7 @@ std::string shown(std::string_view text) { return printable(text.substr(0, kShow
 Result<nlohmann::json> parse_json_exactly(std::string_view text) {
   if (exceeds_json_depth(text, 16)) return fail(Code::bad_config, "the JSON is nested too deeply");
   try {
-    return nlohmann::json::parse(with_quoted_numbers(text));
+    return nlohmann::json::parse(normalised(text));
   } catch (const nlohmann::json::exception& error) {
     const std::string_view reason = error.what();
     return fail(Code::bad_config, "invalid JSON: {}", printable(reason.substr(reason.find(' ') + 1, 200)));
@@ -48,14 +73,11 @@ Result<nlohmann::json> parse_json_exactly(std::string_view text) {
 
 const nlohmann::json* JsonSection::find(std::string_view key) const {
   if (!node_->is_object()) return nullptr;
-  const nlohmann::json* found = nullptr;
   for (const auto& [name, value] : node_->get_ref<const nlohmann::json::object_t&>()) {
     if (name.size() != key.size() || value.is_null()) continue;
-    if (name != key && in_lower_case(name) != in_lower_case(key)) continue;
-    if (found && *found != value) reject(key, "appears twice, with different values");
-    found = &value;
+    if (name == key || in_lower_case(name) == in_lower_case(key)) return &value;
   }
-  return found;
+  return nullptr;
 }
 
 std::string JsonSection::path_of(std::string_view key) const {
@@ -129,15 +151,16 @@ std::optional<std::uint64_t> JsonSection::number(std::string_view key, bool is_h
   return value ? std::optional(value->limbs[0]) : std::nullopt;
 }
 
-Bytes JsonSection::bytes(std::string_view key) const {
-  auto value = from_hex(text(key).value_or(""));
-  if (!value) reject(key, printable(value.error().text));
+Bytes JsonSection::bytes(std::string_view key, bool may_be_odd) const {
+  const std::string hex = text(key).value_or("");
+  auto value = from_hex(may_be_odd && hex.size() % 2 == 1 ? "0" + padded(hex, 0) : hex);
+  if (!value) reject(key, fmt::format("\"{}\" is not hexadecimal data: {}", shown(hex), printable(value.error().text)));
   return std::move(value).value_or(Bytes());
 }
 
 Address JsonSection::parse_address(std::string_view key, std::string_view text) const {
-  const auto value = fixed_from_hex<Address::kSize>(text);
-  if (!value) reject(key, fmt::format("\"{}\" is not an address of 40 hexadecimal digits", shown(text)));
+  const auto value = fixed_from_hex<Address::kSize>(padded(text, 2 * Address::kSize));
+  if (!value) reject(key, fmt::format("\"{}\" is not an address of up to 40 hexadecimal digits", shown(text)));
   return value.value_or(Address());
 }
 

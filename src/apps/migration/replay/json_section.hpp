@@ -13,7 +13,8 @@
 
 namespace hanse::replay {
 
-// Parses UTF-8 text, and turns its numbers into strings so that they keep all digits. Errors: bad_config.
+// Parses UTF-8 text, and turns its numbers into strings so that they keep all digits. As in the clients, a key
+// that is repeated in any spelling has its last value, and text after the object is ignored. Errors: bad_config.
 Result<nlohmann::json> parse_json_exactly(std::string_view text);
 
 class JsonSection {
@@ -34,7 +35,7 @@ class JsonSection {
   // With `is_hex`, digits without a prefix are hexadecimal.
   std::optional<U256> big_number(std::string_view key, bool is_hex = false) const;
   std::optional<std::uint64_t> number(std::string_view key, bool is_hex = false) const;
-  Bytes bytes(std::string_view key) const;
+  Bytes bytes(std::string_view key, bool may_be_odd = false) const;  // An odd number of digits gets a leading zero.
   std::optional<Address> address(std::string_view key) const;  // An empty string counts as absent.
   std::vector<Address> addresses(std::string_view key) const;
 

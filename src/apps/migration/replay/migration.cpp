@@ -9,6 +9,7 @@
 
 #include "apps/migration/replay/replayer.hpp"
 #include "base/cores.hpp"
+#include "base/lower_case.hpp"
 #include "os/directories.hpp"
 #include "os/file_lock.hpp"
 #include "os/files.hpp"
@@ -149,9 +150,14 @@ class Import {
 Result<void> check_keeps_past(const ChainConfig& earlier, const ChainConfig& later,
                               const ledger::ImportProgress& last) {
   const auto number = static_cast<std::uint64_t>(last.number), time = static_cast<std::uint64_t>(last.time_ms / 1000);
+  if (earlier.client != later.client)
+    return fail(Code::wrong_genesis,
+                "the imported blocks were read as {}'s, but the file is read as {}'s. Pass --client {}, or use a new "
+                "directory",
+                name_of(earlier.client), name_of(later.client), in_lower_case(name_of(earlier.client)));
   if (!has_same_seal_rules(earlier, later, number, time))
     return fail(Code::wrong_genesis,
-                "the file changes the client, the consensus or the validators of blocks that are already imported. Use "
+                "the file changes the consensus or the validators of blocks that are already imported. Use "
                 "a new directory, so that their seals are verified again");
   const Rules before = earlier.rules_at(number, time), after = later.rules_at(number, time);
   if (after.fork >= before.fork && after.block_reward == before.block_reward) return {};
@@ -188,9 +194,10 @@ struct Migration::Impl {
 Migration::Migration(std::unique_ptr<Impl> impl) : impl_(std::move(impl)) {}
 Migration::~Migration() = default;
 
-Result<std::unique_ptr<Migration>> Migration::create(const std::string& directory, const std::string& genesis_path) {
+Result<std::unique_ptr<Migration>> Migration::create(const std::string& directory, const std::string& genesis_path,
+                                                     std::optional<Client> client) {
   const GenesisFile genesis =
-      TRY(parse_genesis_file(TRY(read_whole_file(genesis_path, kGenesisBytesMax)), genesis_path));
+      TRY(parse_genesis_file(TRY(read_whole_file(genesis_path, kGenesisBytesMax)), genesis_path, client));
   TRY(make_directories(directory));
   std::error_code error;
   if (!std::filesystem::is_empty(directory, error) && !std::filesystem::exists(directory + kLockFile, error))

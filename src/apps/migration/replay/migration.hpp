@@ -51,8 +51,9 @@ class Migration {
   // Creates the directory with block 0, and opens it. It can be repeated. On an existing migration of the same chain it
   // only replaces the configuration, such as after a new fork is scheduled. Errors: bad_config and not_supported, which
   // name the key; wrong_genesis for another chain, or other seal rules for imported blocks; refused if it has other
-  // files; in_use.
-  static Result<std::unique_ptr<Migration>> create(const std::string& directory, const std::string& genesis_path);
+  // files; in_use. Without `client`, it guesses the client from the file.
+  static Result<std::unique_ptr<Migration>> create(const std::string& directory, const std::string& genesis_path,
+                                                   std::optional<Client> client = {});
   // Errors: not_found, in_use.
   static Result<std::unique_ptr<Migration>> open(const std::string& directory);
   ~Migration();

@@ -90,12 +90,39 @@ Result<void> Replayer::check_is_last(const OldBlock& block) const {
   return same;
 }
 
-Result<state::StateDiff> Replayer::execute(OldBlock& block) {
+Rules Replayer::rules_for(const OldBlock& block, Reading reading) const {
+  const bool is_after_merge = config_.terminal_total_difficulty && block.header.difficulty.is_zero();
+  return config_.rules_at(block.header.number, block.header.timestamp, is_after_merge, reading);
+}
+
+Result<state::StateDiff> Replayer::execute(OldBlock& block, Release release) {
   Totals totals = checkpoint_.totals;
-  ExecutedBlock executed = TRY(executor_->execute(block, totals, has_system_calls_));
+  block.rules = rules_for(block, release.reading);
+  ExecutedBlock executed = TRY(executor_->execute(block, totals, release.has_system_calls));
   TRY(compare_with_header(config_, block, executed));
   checkpoint_.totals = totals;
+  release_ = release;
   return std::move(executed.diff);
+}
+
+// The release that matched the previous block comes first. If none matches, the error is that release's.
+Result<state::StateDiff> Replayer::execute_as_any_release(OldBlock& block) {
+  auto diff = execute(block, release_);
+  if (diff || diff.error().code != Code::execution_failed) return diff;
+  const bool has_two_readings = rules_for(block, Reading::usual) != rules_for(block, Reading::literal);
+  // Without the merge, only older releases of Besu make the system calls.
+  const bool may_skip_calls = config_.client == Client::besu && block.rules.fork >= Fork::cancun &&
+                              block.rules.consensus != Consensus::proof_of_stake;
+  for (const Reading reading : {Reading::usual, Reading::literal}) {
+    for (const bool has_system_calls : {true, false}) {
+      const bool is_tried = reading == release_.reading && has_system_calls == release_.has_system_calls;
+      if (is_tried || (!has_two_readings && reading != release_.reading) || (!may_skip_calls && !has_system_calls))
+        continue;
+      executor_.emplace(config_, writer_);
+      if (auto other = execute(block, {reading, has_system_calls})) return other;
+    }
+  }
+  return diff;
 }
 
 Result<void> Replayer::add(OldBlock block) {
@@ -106,19 +133,15 @@ Result<void> Replayer::add(OldBlock block) {
                 block.header.number);
   TRY(check_last_hash(block.header.parent_hash));
   TRY(update_validators());
-  TRY(checkpoint_.validators.apply(config_, block));
+  if (const auto applied = checkpoint_.validators.apply(config_, block); !applied) {
+    if (last_.number > 0) return pass(applied);
+    return fail(applied.error(), "{}. If the old nodes do not run {}, repeat `init` with --client",
+                applied.error().text, name_of(config_.client));
+  }
   if (block.header.timestamp < last_.timestamp)
     return fail(Code::malformed, "the timestamp {} is before the parent's, {}", block.header.timestamp,
                 last_.timestamp);
-  auto diff = execute(block);
-  // Without the merge, only older releases of Besu make the system calls. The header shows which kind built the block.
-  const bool may_differ = config_.client == Client::besu && block.rules.fork >= Fork::cancun &&
-                          block.rules.consensus != Consensus::proof_of_stake;
-  if (!diff && diff.error().code == Code::execution_failed && may_differ) {
-    executor_.emplace(config_, writer_);
-    has_system_calls_ = !has_system_calls_;
-    if (auto other = execute(block)) diff = std::move(other);
-  }
+  const auto diff = execute_as_any_release(block);
   if (!diff) return pass(diff);
   TRY(writer_.add(std::move(block.stored), *diff, tars::encode(checkpoint_)));
   executor_->finish_block();

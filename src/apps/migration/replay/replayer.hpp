@@ -39,15 +39,23 @@ class Replayer {
     }
   };
 
+  // How a release of the old client executes blocks.
+  struct Release {
+    Reading reading = Reading::usual;
+    bool has_system_calls = true;
+  };
+
   Replayer(const ChainConfig& config, ledger::HistoryWriter& writer)
       : config_(config), writer_(writer), executor_(std::in_place, config, writer) {}
   Result<void> check_last_hash(const Hash& hash) const;
-  Result<state::StateDiff> execute(OldBlock& block);
+  Rules rules_for(const OldBlock& block, Reading reading) const;
+  Result<state::StateDiff> execute(OldBlock& block, Release release);
+  Result<state::StateDiff> execute_as_any_release(OldBlock& block);
 
   const ChainConfig& config_;
   ledger::HistoryWriter& writer_;
   std::optional<BlockExecutor> executor_;  // Always set.
-  bool has_system_calls_ = true;
+  Release release_;                        // That matched the last block.
   Checkpoint checkpoint_;
   ImportedBlockInfo last_;
 };

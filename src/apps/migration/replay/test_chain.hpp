@@ -31,6 +31,7 @@ class TestOldChain {
     std::optional<ImportedBlockInfo> uncle;
     std::optional<Withdrawal> withdrawal;  // Its indices must be zero.
     bool has_system_calls = true;
+    Reading reading = Reading::usual;
   };
 
   // `patch` is merged into the genesis file, which starts with Berlin.
@@ -67,11 +68,12 @@ class TestOldChain {
   }
 
   // Signs the user's next transaction.
-  Bytes transaction(std::optional<Address> to, U256 value = 0, Bytes input = {}, U256 gas_price = 0) {
+  Bytes transaction(std::optional<Address> to, U256 value = 0, Bytes input = {}, U256 gas_price = 0,
+                    std::uint64_t gas_limit = 1'000'000) {
     return sign_web3_transaction(user, {.to = to,
                                         .nonce = nonce++,
                                         .value = value,
-                                        .gas_limit = 1'000'000,
+                                        .gas_limit = gas_limit,
                                         .gas_price = gas_price,
                                         .chain_id = kChainId,
                                         .input = std::move(input)});
@@ -201,7 +203,7 @@ class TestOldChain {
     OldBlock block{.header = last_header()};
     ImportedBlockInfo& header = block.header;
     header.parent_hash = writer->progress()->ethereum_hash;
-    block.rules = config.rules_at(++header.number, ++header.timestamp);
+    block.rules = config.rules_at(++header.number, ++header.timestamp, false, plan.reading);
     const std::size_t in_turn = members.empty() ? 0 : index_of(members[header.number % members.size()]);
     const std::size_t proposer = plan.proposer.value_or(in_turn);
     block.proposer = address(proposer);
