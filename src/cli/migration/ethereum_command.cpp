@@ -18,7 +18,7 @@ using replay::Migration;
 
 // The options of all verbs.
 struct MoveOptions {
-  std::string directory, genesis_file, blocks_file, key_file, password_file, replaced;
+  std::string directory, genesis_file, blocks_file, key_file, password_file, replaced, client;
   net::ServerUrl old_node, new_node;
   handover::NewGroup target;
   std::optional<std::int64_t> last_block;
@@ -28,7 +28,8 @@ struct MoveOptions {
 };
 
 Result<Answer> move_init(const MoveOptions& options, Format) {
-  const auto migration = TRY(Migration::create(options.directory, options.genesis_file));
+  const auto migration =
+      TRY(Migration::create(options.directory, options.genesis_file, replay::client_named(options.client)));
   return render_migration(*migration, TRY(migration->status()));
 }
 
@@ -117,6 +118,7 @@ class MoveVerbs {
     Command& init = add_with_directory("init", "create a migration directory from the old chain's genesis file",
                                        "/srv/move --genesis genesis.json", move_init);
     init.add_option("--genesis", options_->genesis_file, kGenesisHelp)->required();
+    add_client(init, options_->client);
 
     Command& import = add_with_directory("import", "verify and replay the old chain's blocks; resumes where it stopped",
                                          "/srv/move --rpc http://127.0.0.1:9545 --follow", move_import);
@@ -169,6 +171,7 @@ class MoveVerbs {
     handover::VerifyOptions& files = options_->verify;
     verify.add_word_list("SIGNATURES", files.signature_files, kSignaturesHelp)->required();
     verify.add_option("--genesis", files.genesis_file, kGenesisHelp)->required();
+    add_client(verify, files.client);
     verify.add_option("--file", files.blocks_file, kBlocksHelp)->required();
     verify.add_option("--manifest", files.manifest_file, "the signed manifest")->required();
     Option* proof = verify.add_option("--proof", files.proof_file, "proof of a new block, from hanse proof make");
@@ -193,6 +196,12 @@ class MoveVerbs {
     Command& command = add(name, description, example, verb);
     command.add_option("DIR", options_->directory, "migration directory")->required();
     return command;
+  }
+
+  static void add_client(Command& command, std::string& client) {
+    command
+        .add_option("--client", client, "the client that the old nodes run (default: guessed from the genesis file)")
+        ->one_of({"besu", "geth", "goquorum"});
   }
 
   Option* add_old_node(Command& command) {

@@ -40,10 +40,21 @@ Answer render_migration(const replay::Migration& migration, const replay::Migrat
   const std::uint64_t chain_id = migration.config().chain_id;
   const std::string_view consensus = name_of(status.rules.consensus);
   JsonWriter json = status_json(status);
-  json.key("chain_id").number(chain_id).key("consensus").text(consensus);
-  return {fmt::format("{0}: {1} chain {2} with the genesis hash {3}\nnext: hanse migrate ethereum import {0} --rpc URL",
-                      migration.directory(), consensus, chain_id, to_hex0x(status.genesis_hash)),
-          json.end_object().take()};
+  const std::string_view client = name_of(migration.config().client);
+  std::vector<std::string> warnings;
+  if (const auto& keys = migration.config().ignored_keys; !keys.empty())
+    warnings.push_back(fmt::format("{} ignores these keys: {}", client, fmt::join(keys, ", ")));
+  if (status.rules.consensus == replay::Consensus::ethash ||
+      status.rules.consensus == replay::Consensus::proof_of_stake)
+    warnings.emplace_back("this chain can be imported, but only Clique, IBFT and QBFT chains can move");
+  std::string text = fmt::format("{}: {} chain {} with the genesis hash {}\n", migration.directory(), consensus,
+                                 chain_id, to_hex0x(status.genesis_hash));
+  text += fmt::format("client: {}; if the old nodes run another, repeat this command with --client\n", client);
+  for (const std::string& warning : warnings) text += fmt::format("warning: {}\n", warning);
+  text += fmt::format("next: hanse migrate ethereum import {} --rpc URL", migration.directory());
+  json.key("chain_id").number(chain_id).key("consensus").text(consensus).key("client").text(client);
+  write_texts(json.key("warnings"), warnings);
+  return {text, json.end_object().take()};
 }
 
 Answer render_import(const replay::ImportResult& result, const replay::MigrationStatus& status) {
@@ -125,17 +136,25 @@ Answer render_comparison(const handover::Comparison& result) {
   json.key("blocks").number(result.blocks).key("transactions").number(result.transactions);
   json.key("logs").number(result.logs).key("difference_count").number(differences.count);
   write_texts(json.key("differences"), differences.first);
+  write_texts(json.key("unanswered_count").number(result.unanswered.count).key("unanswered"), result.unanswered.first);
   json.key("expected_differences").begin_object();
   for (const auto& [field, reason] : differences.expected) {
     text += fmt::format("{} differs as expected: {}\n", field, reason);
     json.key(field).text(reason);
   }
   for (const std::string& difference : differences.first) text += fmt::format("difference: {}\n", difference);
+  for (const std::string& query : result.unanswered.first) text += fmt::format("unchecked: {}\n", query);
   text += fmt::format(
       "compared {} account(s), {} slot(s), {} block(s), {} transaction(s) with their receipts, and {} log(s): {} "
       "difference(s)",
       result.accounts, result.slots, result.blocks, result.transactions, result.logs, differences.count);
-  return {text, json.end_object().end_object().take(), differences.count == 0 ? kDone : kMoveIsInvalid};
+  if (result.unanswered.count > 0)
+    text += fmt::format(
+        "\nincomplete: {} query(s) were not answered. Use nodes with the whole history. For old receipts, geth needs "
+        "eth_getBlockReceipts or --history.transactions 0 (--txlookuplimit 0 before 1.13)",
+        result.unanswered.count);
+  const ExitCode without_differences = result.unanswered.count == 0 ? kDone : kFailed;
+  return {text, json.end_object().end_object().take(), differences.count == 0 ? without_differences : kMoveIsInvalid};
 }
 
 Answer render_verification(const handover::Verification& result) {

@@ -6,6 +6,7 @@
 
 #include "apps/migration/handover/findings.hpp"
 #include "apps/migration/handover/manifest.hpp"
+#include "protocol/limits.hpp"
 
 namespace hanse::handover {
 namespace {
@@ -47,7 +48,8 @@ Result<CheckReport> check_chain(const replay::Migration& migration, const CheckO
     findings.push_back({Severity::unchecked, "old_node", "no call was repeated, and the RPC methods were not compared",
                         "add --rpc with the URL of an old node"});
   }
-  add_findings(findings, TRY(find_code_differences(view, status.rules.fork, options.on_progress)));
+  add_findings(findings, TRY(find_code_differences(view, status.rules.fork, options.on_progress,
+                                                   code_size_limit(config, TransactionKind::web3))));
   if (const std::size_t count = TRY(migration.writer().empty_accounts()).size(); count > 0)
     findings.push_back({Severity::warning, "empty_accounts",
                         fmt::format("{} account(s) without balance, nonce or code will be dropped (EIP-161)", count),

@@ -21,7 +21,7 @@ struct CheckReport {
   Findings findings;  // By severity, blockers first.
 };
 
-// Fails if an old node is given and cannot answer.
+// Fails if an old node is given, and is down or lacks the state of the last imported block.
 Result<CheckReport> check_chain(const replay::Migration& migration, const CheckOptions& options);
 
 // Returns all blockers of check_chain(), in a time that does not depend on the size of the chain.

@@ -143,6 +143,7 @@ TEST(RuleFindings, FollowFromTheOldRulesAndTheirUse) {
       {[](Status& status) { status.totals.priced_transactions = 1; }, "fork gas_price"},
       {[](Status& status) { status.totals.destroyed_contracts = 1; }, "fork destroyed_contracts"},
       {[](Status& status) { status.totals.tx_gas_limit_max = 300'000'001; }, "fork gas_limit"},
+      {[](Status& status) { status.totals.tx_gas_used_max = 300'000'001; }, "fork gas_limit"},
       {[](Status& status) { status.totals.blob_transactions = 1; }, "fork blobs"},
       {[](Status& status) { status.totals.private_transactions = 1; }, "fork private_transactions"},
   };
@@ -158,10 +159,11 @@ TEST(RuleFindings, FollowFromTheOldRulesAndTheirUse) {
 }
 
 TEST(MissingMethods, AreListedForTheOldNodesModules) {
-  const Findings findings = find_missing_methods(std::string(R"({"eth": "1.0", "qbft": "1.0", "web3": "1.0"})"));
+  const Findings findings =
+      find_missing_methods(std::string(R"({"eth": "1.0", "perm": "1.0", "qbft": "1.0", "web3": "1.0"})"));
   ASSERT_EQ(findings.size(), 1u);
   EXPECT_TEXT(findings[0].text, "eth_sendTransaction");
-  EXPECT_TRUE(findings[0].text.ends_with("qbft_*")) << findings[0].text;
+  EXPECT_TRUE(findings[0].text.ends_with("perm_*, qbft_proposeValidatorVote")) << findings[0].text;
   EXPECT_EQ(kinds_of(find_missing_methods(fail(Code::refused, "disabled")), Severity::unchecked), "rpc_methods");
 }
 

@@ -9,12 +9,14 @@
 #include "apps/migration/handover/node_reader.hpp"
 #include "base/hex.hpp"
 #include "base/lower_case.hpp"
+#include "codec/json_depth.hpp"
 
 namespace hanse::handover {
 namespace {
 
 // The number of queries that are collected before they are sent.
 constexpr std::size_t kStateQueriesMax = 600, kHistoryQueriesMax = 100;
+constexpr int kReceiptsDepthMax = 16;
 
 class NodeComparer {
  public:
@@ -28,8 +30,8 @@ class NodeComparer {
     TRY(old_node_.check_serves(status_, status_.last_block));
     TRY(new_node_.check_serves(status_, number));
     const RpcCall call{"eth_getBlockByNumber", fmt::format("[{},false]", block_tag(number))};
-    const auto texts = TRY(new_node_.read_all({&call, 1}));
-    const auto block = nlohmann::json::parse(texts.front(), nullptr, false);
+    const auto text = TRY(new_node_.read(call));
+    const auto block = nlohmann::json::parse(text, nullptr, false);
     for (const auto& [field, hash] : {std::pair("parentHash", imported.last_hash), {"stateRoot", imported.state_root}})
       if (!block.contains(field) || block[field] != to_hex0x(hash))
         result_.differences.add(fmt::format("block {}: {} on the new node is not {}", number, field, to_hex0x(hash)));
@@ -60,14 +62,14 @@ class NodeComparer {
     for (BlockNumber number = 0; number <= status_.last_block; ++number) {
       stage.set_done(++result_.blocks);
       const std::string tag = block_tag(number);
-      TRY(expect_same(fmt::format("block {}", number), {"eth_getBlockByNumber", fmt::format("[{},true]", tag)}));
+      TRY(expect_same({fmt::format("block {}", number)}, {"eth_getBlockByNumber", fmt::format("[{},true]", tag)}));
       const auto hashes = TRY(view_.run_hashes(number));
       if (hashes.empty()) continue;
       result_.transactions += hashes.size();
-      for (const Hash& hash : hashes)
-        TRY(expect_same("receipt " + to_hex0x(hash),
+      for (std::size_t index = 0; const Hash& hash : hashes)
+        TRY(expect_same({"receipt " + to_hex0x(hash), number, index++},
                         {"eth_getTransactionReceipt", fmt::format(R"(["{}"])", to_hex0x(hash))}));
-      TRY(expect_same(fmt::format("logs of block {}", number),
+      TRY(expect_same({fmt::format("logs of block {}", number)},
                       {"eth_getLogs", fmt::format(R"([{{"fromBlock":{0},"toBlock":{0}}}])", tag)}));
     }
     result_.logs = status_.totals.logs;
@@ -77,8 +79,12 @@ class NodeComparer {
   // Transactions that the old chain accepted after the last block are not on the new chain.
   Result<void> find_later_transactions() {
     for (BlockNumber number = status_.last_block + 1; result_.differences.count < Differences::kListedMax; ++number) {
-      const auto text = TRY(old_node_.call({"eth_getBlockByNumber", fmt::format("[{},false]", block_tag(number))}));
-      const auto block = nlohmann::json::parse(text, nullptr, false);
+      const auto text = old_node_.call({"eth_getBlockByNumber", fmt::format("[{},false]", block_tag(number))});
+      if (!text) {
+        result_.unanswered.add(fmt::format("the old blocks from {} on: {:.300}", number, text.error().text));
+        return old_node_.check_responds_after(text.error());
+      }
+      const auto block = nlohmann::json::parse(*text, nullptr, false);
       if (block.is_null()) break;
       if (!block.contains("transactions")) return fail(Code::bad_encoding, "the old block {} is malformed", number);
       if (const std::size_t count = block["transactions"].size(); count > 0)
@@ -94,6 +100,18 @@ class NodeComparer {
   struct StateQuery {
     std::string method, params, expected;  // The parameters lack the block.
   };
+
+  struct Subject {
+    std::string name;
+    std::optional<BlockNumber> receipt_block = {};
+    std::size_t receipt_index = 0;
+  };
+
+  // Records the error if there is no answer.
+  bool note_answer(const Result<std::string>& answer) {
+    if (!answer) result_.unanswered.add(answer.error().text);
+    return answer.has_value();
+  }
 
   Result<void> expect_state(StateQuery query) {
     state_queries_.push_back(std::move(query));
@@ -115,14 +133,25 @@ class NodeComparer {
     const auto answers = TRY(node.read_all(calls));
     for (std::size_t i = 0; i < calls.size(); ++i) {
       const auto& [method, params, expected] = state_queries_[i];
-      if (in_lower_case(answers[i]) == fmt::format("\"{}\"", expected)) continue;
+      if (!note_answer(answers[i]) || in_lower_case(*answers[i]) == fmt::format("\"{}\"", expected)) continue;
       result_.differences.add(fmt::format("{}({}): {:.140} on the {} node, \"{:.140}\" in the import", method, params,
-                                          answers[i], name, expected));
+                                          *answers[i], name, expected));
     }
     return {};
   }
 
-  Result<void> expect_same(std::string subject, RpcCall call) {
+  // By default, geth finds only recent transactions by their hash, but it has the receipts of every block.
+  std::optional<std::string> find_old_receipt(BlockNumber number, std::size_t index) {
+    if (receipts_block_ != number) {
+      const auto text = old_node_.call({"eth_getBlockReceipts", fmt::format("[{}]", block_tag(number))}).value_or("");
+      receipts_ = nlohmann::json::parse(exceeds_json_depth(text, kReceiptsDepthMax) ? "" : text, nullptr, false);
+      receipts_block_ = number;
+    }
+    if (!receipts_.is_array() || index >= receipts_.size()) return std::nullopt;
+    return receipts_[index].dump();
+  }
+
+  Result<void> expect_same(Subject subject, RpcCall call) {
     subjects_.push_back(std::move(subject));
     history_calls_.push_back(std::move(call));
     return subjects_.size() < kHistoryQueriesMax ? Result<void>() : flush_history();
@@ -132,10 +161,15 @@ class NodeComparer {
     using enum replay::Consensus;
     const replay::Consensus consensus = status_.rules.consensus;
     const bool is_bft = consensus == istanbul || consensus == ibft2 || consensus == qbft;
-    const auto before = TRY(old_node_.read_all(history_calls_));
+    auto before = TRY(old_node_.read_all(history_calls_));
     const auto after = TRY(new_node_.read_all(history_calls_));
-    for (std::size_t i = 0; i < subjects_.size(); ++i)
-      compare_responses(subjects_[i], before[i], after[i], is_bft, result_.differences);
+    for (std::size_t i = 0; i < subjects_.size(); ++i) {
+      const auto& [name, block, index] = subjects_[i];
+      if (auto receipt = !before[i] && block ? find_old_receipt(*block, index) : std::nullopt)
+        before[i] = std::move(*receipt);
+      if (note_answer(before[i]) && note_answer(after[i]))
+        compare_responses(name, *before[i], *after[i], is_bft, result_.differences);
+    }
     subjects_.clear();
     history_calls_.clear();
     return {};
@@ -145,8 +179,10 @@ class NodeComparer {
   const replay::MigrationStatus status_;
   NodeReader old_node_, new_node_;
   std::vector<StateQuery> state_queries_;
-  std::vector<std::string> subjects_;  // One for each of history_calls_.
+  std::vector<Subject> subjects_;  // One for each of history_calls_.
   std::vector<RpcCall> history_calls_;
+  BlockNumber receipts_block_ = -1;
+  nlohmann::json receipts_;  // The old node's, of that block.
   Comparison result_;
 };
 

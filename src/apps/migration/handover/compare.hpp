@@ -12,11 +12,12 @@ namespace hanse::handover {
 struct Comparison {
   std::uint64_t accounts = 0, slots = 0, blocks = 0, transactions = 0, logs = 0;
   Differences differences;
+  Differences unanswered;  // The queries that a node could not answer. The comparison is incomplete if there are any.
 };
 
 // Compares each imported account and slot with the old node at the last block and with the new node at its genesis
 // block. It then compares the two nodes' blocks, receipts and logs. A transaction after the last block is a difference
-// too. Fails as soon as a node cannot answer.
+// too. Fails if a node is down, follows another chain or lacks the state.
 Result<Comparison> compare_nodes(const replay::Migration& migration, const net::ServerUrl& old_url,
                                  const net::ServerUrl& new_url, const OnProgress& on_progress = {});
 

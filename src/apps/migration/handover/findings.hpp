@@ -22,7 +22,7 @@ Result<Findings> find_collisions(const ledger::LedgerView& view, replay::Fork ol
 
 // Scans the code and balances of all accounts.
 Result<Findings> find_code_differences(const ledger::LedgerView& view, replay::Fork old_fork,
-                                       const OnProgress& on_progress);
+                                       const OnProgress& on_progress, std::size_t size_limit = kCodeSizeMax);
 
 // `modules` is the old node's response to rpc_modules. No other method is called, because a call may have an effect.
 Findings find_missing_methods(const Result<std::string>& modules);
@@ -31,7 +31,8 @@ struct RepeatedCalls {
   std::uint64_t count = 0;
   Findings findings;
 };
-// Runs recent transactions as calls after the last imported block, on the old node and on Hanse's executor.
+// Runs recent transactions as calls after the last imported block, on the old node and on Hanse's executor. A call that
+// the old node cannot answer is reported as unchecked, and is not counted.
 Result<RepeatedCalls> repeat_calls(const replay::Migration& migration, const GroupConfig& config, NodeReader& old_node,
                                    const OnProgress& on_progress);
 

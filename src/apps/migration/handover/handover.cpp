@@ -13,6 +13,7 @@
 #include "node/folder/recovery/install_import.hpp"
 #include "node/folder/store_directory.hpp"
 #include "os/files.hpp"
+#include "protocol/limits.hpp"
 
 namespace hanse::handover {
 namespace {
@@ -60,7 +61,7 @@ Result<void> check_no_blocker(const replay::Migration& migration, const GroupCon
 }
 
 // After an interrupted switch, some nodes already have the new genesis, from which the same manifest follows.
-Result<PreparedSwitch> prepare_switch(const replay::Migration& migration, const NewGroup& target) {
+Result<PreparedSwitch> prepare_switch(const replay::Migration& migration, const NewGroup& target, OldLimits limits) {
   PreparedSwitch prepared{.members = TRY(find_members(target))};
   for (const GroupMember& member : prepared.members) {
     auto lock = node::NodeLock::take(member.config.folder);
@@ -68,7 +69,7 @@ Result<PreparedSwitch> prepare_switch(const replay::Migration& migration, const 
     prepared.locks.push_back(std::move(*lock));
     const auto planned = TRY(Genesis::load(member.group.genesis_file));
     TRY(check_no_blocker(migration, planned.config));
-    auto own = TRY(make_manifest(migration, planned));
+    auto own = TRY(make_manifest(migration, planned, limits));
     if (!prepared.manifest.text.empty() && own.text != prepared.manifest.text)
       return fail(Code::wrong_genesis, "{} has another genesis than {} ({})", member.name, prepared.members[0].name,
                   genesis_difference(own.genesis.to_text(), prepared.manifest.genesis.to_text()));
@@ -127,7 +128,7 @@ Result<Genesis> planned_genesis_of(const NewGroup& target) {
 }
 
 Result<Manifest> write_manifest(const replay::Migration& migration, const NewGroup& target) {
-  auto prepared = TRY(prepare_switch(migration, target));
+  auto prepared = TRY(prepare_switch(migration, target, OldLimits::inherited));
   TRY(save_manifest(migration, prepared.manifest));
   return std::move(prepared.manifest);
 }
@@ -161,7 +162,8 @@ Result<SwitchResult> switch_group(const replay::Migration& migration, const NewG
                                   const std::vector<std::string>& signature_files, const OnProgress& on_progress) {
   const auto signatures = TRY(load_signatures(signature_files));
   SwitchResult result{.manifest = TRY(load_own_manifest(migration))};
-  const auto prepared = TRY(prepare_switch(migration, target));
+  const bool has_limits = result.manifest.genesis.config.features.has(kAdjustableLimits.feature);
+  const auto prepared = TRY(prepare_switch(migration, target, has_limits ? OldLimits::inherited : OldLimits::dropped));
   TRY(check_same_manifest(result.manifest, prepared.manifest));
   const auto status = TRY(migration.status());
   result.signers = TRY(check_quorum(prepared.manifest.hash(), signatures, status.validators, status.quorum));

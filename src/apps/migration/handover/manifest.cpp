@@ -12,6 +12,7 @@
 #include "codec/json_depth.hpp"
 #include "codec/json_writer.hpp"
 #include "os/files.hpp"
+#include "protocol/limits.hpp"
 
 namespace hanse::handover {
 namespace {
@@ -86,21 +87,34 @@ std::string manifest_difference(const Manifest& saved, const Manifest& computed)
   return fmt::format("{}", fmt::join(differences, "; "));
 }
 
+void inherit_limit(GroupConfig& config, std::string_view key, std::uint64_t old_limit, std::uint64_t default_limit) {
+  if (old_limit <= default_limit || adjusted_limit(config, key) != 0) return;
+  config.features.set(kAdjustableLimits.feature);
+  const auto at = std::ranges::lower_bound(config.settings, key, {}, &Setting::key);
+  config.settings.insert(at, {std::string(key), std::to_string(old_limit)});
+}
+
 }  // namespace
 
-GroupConfig continued_config(GroupConfig config, std::uint64_t chain_id, const replay::MigrationStatus& status) {
+GroupConfig continued_config(GroupConfig config, std::uint64_t chain_id, const replay::MigrationStatus& status,
+                             OldLimits limits) {
   const std::uint64_t old_limit = std::max(status.header.gas_limit, status.totals.tx_gas_limit_max);
   config.web3_chain_id = chain_id;
   config.tx_gas_limit = std::max(config.tx_gas_limit, std::min(old_limit, kInheritedGasLimitMax));
   config.block_gas_limit = std::max(config.block_gas_limit, config.tx_gas_limit);
+  if (limits == OldLimits::dropped) return config;
+  constexpr std::uint64_t kSettingMax = std::numeric_limits<std::int64_t>::max();
+  inherit_limit(config, kCodeSizeLimitKey, std::min(status.rules.code_size_max, kCodeSizeLimitMax), kCodeSizeMax);
+  inherit_limit(config, kDeclaredGasLimitKey, std::min(old_limit, kSettingMax), config.tx_gas_limit);
   return config;
 }
 
-Result<Manifest> make_manifest(const replay::Migration& migration, Genesis planned) {
+Result<Manifest> make_manifest(const replay::Migration& migration, Genesis planned, OldLimits limits) {
   TRY(check_planned_genesis(planned));
   const auto status = TRY(migration.status());
   const ledger::HistoryWriter& writer = migration.writer();
-  planned.config = continued_config(planned.config, migration.config().chain_id, status);
+  if (planned.imported) limits = OldLimits::dropped;  // An earlier result already has the limits that were agreed.
+  planned.config = continued_config(planned.config, migration.config().chain_id, status, limits);
   planned.timestamp_ms = std::max(planned.timestamp_ms, writer.progress()->time_ms);
   planned.imported = TRY(writer.history_for(planned));
   auto genesis = TRY(Genesis::parse(planned.to_text(), "the new genesis"));

@@ -6,6 +6,7 @@
 
 #include "apps/migration/handover/handover.hpp"
 #include "apps/migration/handover/test_import.hpp"
+#include "protocol/limits.hpp"
 
 namespace hanse::handover {
 namespace {
@@ -42,6 +43,27 @@ TEST(Manifest, DoesNotInheritAnUnboundedGasLimit) {
   replay::MigrationStatus status;
   status.header.gas_limit = 0x1fffffffffffff;
   EXPECT_EQ(continued_config({}, 1, status).tx_gas_limit, 3'000'000'000u);
+}
+
+TEST(Manifest, InheritsOnlyRaisedLimits) {
+  replay::MigrationStatus status;
+  EXPECT_EQ(continued_config({}, 1, status).features, Features());
+  status.header.gas_limit = 0x1fffffffffffff;
+  status.rules.code_size_max = 2'147'483'647;
+  const GroupConfig config = continued_config({}, 1, status);
+  EXPECT_EQ(declared_gas_limit(config), 0x1fffffffffffffu);
+  EXPECT_EQ(code_size_limit(config, TransactionKind::web3), kCodeSizeLimitMax);
+  status.rules.code_size_max = 30'000;
+  EXPECT_EQ(continued_config(config, 1, status), config) << "the operator's values stay";
+}
+
+TEST(Manifest, StaysValidIfItWasSignedWithoutTheOldLimits) {
+  const TestImport import("", "0x1fffffffffffff");
+  const Manifest earlier = make_manifest(*import.migration, test_planned_genesis(), OldLimits::dropped).value();
+  EXPECT_FALSE(earlier.text.contains("adjustable_limits"));
+  EXPECT_EQ(error_text(check_manifest(*import.migration, earlier)), "no error");
+  EXPECT_TEXT(import.manifest().text, "declared_gas_limit = 9007199254740991");
+  EXPECT_EQ(error_text(check_manifest(*import.migration, import.manifest())), "no error");
 }
 
 TEST(Manifest, RejectsAnUnsuitableGroupAndNamesTheOption) {

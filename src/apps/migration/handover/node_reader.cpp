@@ -21,24 +21,30 @@ Result<std::string> NodeReader::call(const RpcCall& call) {
   return std::move(results.front());
 }
 
-Result<std::string> NodeReader::read(const RpcCall& request) {
-  auto result = call(request);
+Result<std::string> NodeReader::read(const RpcCall& request) { return checked(request, call(request)); }
+
+Result<std::string> NodeReader::checked(const RpcCall& request, Result<std::string> result) const {
   if (result && *result != "null") return result;
   const Error error = result ? Error{Code::not_found, "the result is null"} : result.error();
   return fail(error, "{} cannot answer {} {}: {:.300}", client_.url(), request.method, request.params,
               printable(error.text));
 }
 
-Result<std::vector<std::string>> NodeReader::read_all(std::span<const RpcCall> calls) {
-  std::vector<std::string> texts;
+Result<void> NodeReader::check_responds_after(const Error& error) {
+  if (error.rpc_code == 0) TRY(read({"eth_blockNumber"}));
+  return {};
+}
+
+Result<std::vector<Result<std::string>>> NodeReader::read_all(std::span<const RpcCall> calls) {
+  std::vector<Result<std::string>> texts;
   while (texts.size() < calls.size()) {
     const auto batch = calls.subspan(texts.size(), std::min(kBatchCallsMax, calls.size() - texts.size()));
     auto results = client_.call_all(batch);
     // Nodes limit the size of a batch and of its response, so a call that failed is repeated alone.
     for (std::size_t i = 0; i < batch.size(); ++i) {
-      const bool is_answered = results && (*results)[i] && *(*results)[i] != "null";
-      if (is_answered) texts.push_back(std::move(*(*results)[i]));
-      else texts.push_back(TRY(read(batch[i])));
+      auto result = results && (*results)[i] ? std::move((*results)[i]) : call(batch[i]);
+      if (!result) TRY(check_responds_after(result.error()));
+      texts.push_back(checked(batch[i], std::move(result)));
     }
   }
   return texts;

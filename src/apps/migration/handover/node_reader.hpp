@@ -18,13 +18,17 @@ class NodeReader {
 
   // Returns the JSON text of the result, or the node's error.
   Result<std::string> call(const RpcCall& call);
-  // Returns the JSON text of each result. An error or a null result fails the whole request, and names the call.
-  Result<std::vector<std::string>> read_all(std::span<const RpcCall> calls);
+  // Returns the JSON text of the result. The error, also for a null result, names the node and the call.
+  Result<std::string> read(const RpcCall& request);
+  // Returns what read() gives for each call. It fails as a whole only if the node no longer responds.
+  Result<std::vector<Result<std::string>>> read_all(std::span<const RpcCall> calls);
+  // Tells the failure of one call, such as its timeout, from that of the node. Fails in the latter case.
+  Result<void> check_responds_after(const Error& error);
   // Fails unless the node has the last imported block, and the state after `state_block`.
   Result<void> check_serves(const replay::MigrationStatus& status, BlockNumber state_block);
 
  private:
-  Result<std::string> read(const RpcCall& call);
+  Result<std::string> checked(const RpcCall& request, Result<std::string> result) const;
 
   replay::BatchClient client_;
 };

@@ -20,6 +20,11 @@ constexpr BlockNumber kRecentBlocksMax = 1'000'000;
 
 // Methods of geth, Besu and GoQuorum in the modules that Hanse also has. Nodes list only their modules.
 constexpr std::string_view kOldClientMethods[] = {
+    "admin_addPeer",
+    "admin_removePeer",
+    "clique_discard",
+    "clique_getSnapshot",
+    "clique_propose",
     "debug_accountRange",
     "debug_dumpBlock",
     "debug_getBlockRlp",
@@ -33,9 +38,13 @@ constexpr std::string_view kOldClientMethods[] = {
     "eth_sign",
     "eth_signTransaction",
     "eth_storageRoot",
+    "ibft_proposeValidatorVote",
+    "istanbul_getSnapshot",
+    "istanbul_propose",
+    "istanbul_status",
     "net_enode",
+    "qbft_proposeValidatorVote",
     "trace_callMany",
-    "txpool_besuTransactions",
 };
 
 bool hanse_serves(std::string_view name, bool is_prefix) {
@@ -79,10 +88,9 @@ Result<CallAnswer> call_old_node(NodeReader& node, const Transaction& tx, BlockN
     std::erase(*result, '"');
     return CallAnswer{true, printable(*result)};
   }
-  // Codes from -32600 down mean that the call did not run, and so does EIP-1474's code for a rate limit.
+  // Codes from -32600 down do not say that the call ran, and neither does EIP-1474's code for a rate limit.
   const std::int32_t code = result.error().rpc_code;
-  if (code == 0 || code <= -32600 || code == -32005)
-    return fail(result.error(), "the old node cannot answer eth_call: {}", printable(result.error().text));
+  if (code == 0 || code <= -32600 || code == -32005) return pass(result);
   return CallAnswer{false, printable(result.error().text)};
 }
 
@@ -90,8 +98,18 @@ Result<CallAnswer> call_hanse(const executor::BlockContext& context, const state
                               const Transaction& tx) {
   const executor::CallRequest request{
       .from = tx.sender, .to = tx.to, .value = tx.value, .input = tx.input, .gas_limit = tx.gas_limit};
-  const auto result = TRY(executor::call(context, request, state));
-  return result.status == 0 ? CallAnswer{true, to_hex0x(result.output)} : CallAnswer{false, printable(result.message)};
+  const auto result = executor::call(context, request, state);
+  if (!result && (result.error().code == Code::io || result.error().code == Code::corrupt)) return pass(result);
+  if (!result) return CallAnswer{false, printable(result.error().text)};  // Such as a value that the sender has spent.
+  if (result->status != 0) return CallAnswer{false, printable(result->message)};
+  return CallAnswer{true, to_hex0x(result->output)};
+}
+
+Finding unanswered_call(const Transaction& tx, const Error& error) {
+  return {Severity::unchecked, "call",
+          fmt::format("transaction {}, repeated as a call: the old node cannot answer eth_call: {:.140}",
+                      to_hex0x(tx.hash), printable(error.text)),
+          "test this call in a rehearsal; Besu before 24.1 answers so if it runs out of gas or has an invalid opcode"};
 }
 
 }  // namespace
@@ -132,18 +150,24 @@ Result<RepeatedCalls> repeat_calls(const replay::Migration& migration, const Gro
       .block_hash = [&view](BlockNumber number) { return view.web3_hash(number).value_or(Hash()); },
       .is_over = true};
   const auto calls = TRY(recent_calls(view, status));
-  RepeatedCalls result{.count = calls.size()};
-  std::size_t different = 0;
+  RepeatedCalls result;
+  std::size_t different = 0, unanswered = 0;
   ProgressStage stage(on_progress, "repeating calls", ProgressUnit::transactions, calls.size());
   for (const Transaction& tx : calls) {
-    const auto before = TRY(call_old_node(old_node, tx, status.last_block));
-    const auto after = TRY(call_hanse(context, state, tx));
+    const auto before = call_old_node(old_node, tx, status.last_block);
     stage.advance();
-    if (before.matches(after)) continue;
+    if (!before) {
+      TRY(old_node.check_responds_after(before.error()));
+      if (++unanswered <= kCallFindingsMax) result.findings.push_back(unanswered_call(tx, before.error()));
+      continue;
+    }
+    const auto after = TRY(call_hanse(context, state, tx));
+    ++result.count;
+    if (before->matches(after)) continue;
     if (++different > kCallFindingsMax) continue;
     result.findings.push_back({Severity::warning, "call",
                                fmt::format("transaction {}, repeated as a call: the old node {}; Hanse {}",
-                                           to_hex0x(tx.hash), before.describe(), after.describe()),
+                                           to_hex0x(tx.hash), before->describe(), after.describe()),
                                "check whether it has a fixed gas limit, or reads one of the values that change"});
   }
   // A node that pruned the state meanwhile would have reported failures that are none.
@@ -151,6 +175,10 @@ Result<RepeatedCalls> repeat_calls(const replay::Migration& migration, const Gro
   if (different > kCallFindingsMax)
     result.findings.push_back({Severity::warning, "call",
                                fmt::format("{} more call(s) differ", different - kCallFindingsMax),
+                               "test your applications in a rehearsal"});
+  if (unanswered > kCallFindingsMax)
+    result.findings.push_back({Severity::unchecked, "call",
+                               fmt::format("the old node cannot answer {} more call(s)", unanswered - kCallFindingsMax),
                                "test your applications in a rehearsal"});
   if (calls.empty())
     result.findings.push_back({Severity::unchecked, "call", "the recent blocks contain no contract call to repeat",

@@ -4,6 +4,7 @@
 
 #include "apps/migration/handover/findings.hpp"
 #include "base/hex.hpp"
+#include "protocol/limits.hpp"
 
 namespace hanse::handover {
 namespace {
@@ -17,7 +18,7 @@ constexpr std::pair<Fork, std::string_view> kForkChanges[] = {
     {Fork::istanbul, "SLOAD and BALANCE cost more, which can break calls with fixed gas (EIP-1884)"},
     {Fork::berlin, "the first access to an account or slot costs more (EIP-2929)"},
     {Fork::london, "gas refunds are smaller (EIP-3529)"},
-    {Fork::shanghai, "init code is limited to 49,152 bytes (EIP-3860)"},
+    {Fork::shanghai, "init code is limited to twice the code size limit (EIP-3860)"},
     {Fork::cancun, "SELFDESTRUCT no longer deletes an existing contract (EIP-6780)"},
     {Fork::prague,
      "calldata costs up to 40 gas per byte (EIP-7623), and an account can delegate to code, so that "
@@ -41,21 +42,21 @@ void add_execution_findings(const replay::MigrationStatus& status, const GroupCo
                    fmt::format("SELFDESTRUCT has deleted {} contract(s), but will no longer delete code or storage",
                                totals.destroyed_contracts),
                    "disable contracts with a flag, and do not deploy again at the same CREATE2 address"});
-  if (totals.tx_gas_limit_max > config.tx_gas_limit)
+  if (totals.tx_gas_limit_max > declared_gas_limit(config) || totals.tx_gas_used_max > config.tx_gas_limit)
     out.push_back(
         {Severity::warning, "gas_limit",
          fmt::format("transactions have asked for up to {} gas and used up to {}, but the new group will reject "
-                     "more than {}",
-                     totals.tx_gas_limit_max, totals.tx_gas_used_max, config.tx_gas_limit),
-         "lower the applications' gas limits, or raise gas_limit and block_gas_limit in the new genesis"});
+                     "more than {} and stop at {}",
+                     totals.tx_gas_limit_max, totals.tx_gas_used_max, declared_gas_limit(config), config.tx_gas_limit),
+         "raise declared_gas_limit, or gas_limit and block_gas_limit, in the new genesis"});
   if (status.rules.fork >= Fork::osaka)
     out.push_back({Severity::warning, "gas_cap",
                    fmt::format("the EIP-7825 cap of 16777216 gas is replaced by the limit {}", config.tx_gas_limit),
                    "lower the setting tx_gas_limit after the move if you rely on the cap"});
-  if (status.rules.code_size_max > kCodeSizeMax)
+  if (const std::size_t limit = code_size_limit(config, TransactionKind::web3); status.rules.code_size_max > limit)
     out.push_back(
         {Severity::warning, "code_size_limit",
-         fmt::format("the old chain accepts larger contracts than Hanse, whose limit is {} bytes", kCodeSizeMax),
+         fmt::format("the old chain accepts larger contracts than the new group, whose limit is {} bytes", limit),
          "split new contracts that are larger; existing ones keep running"});
   if (totals.blob_transactions > 0)
     out.push_back(

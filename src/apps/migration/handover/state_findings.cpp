@@ -68,7 +68,7 @@ bool displaces_system_call_contract(const Address& address, const state::Account
 
 struct CodeRule {
   std::string_view kind, text, remedy;
-  bool (*applies)(BytesView code, const CodeScan& scan, replay::Fork old_fork);
+  bool (*applies)(BytesView code, const CodeScan& scan, replay::Fork old_fork);  // Null: the code exceeds the limit.
 };
 
 constexpr std::uint8_t kGasPriceOpcode = 0x3a;
@@ -108,9 +108,8 @@ constexpr CodeRule kCodeRules[] = {
      has_opcode<vm::GASLIMIT>},
     {"block_number", "block.number will no longer advance at a fixed rate",
      "settle votes, locks and interest that count blocks before the move", has_opcode<vm::NUMBER>},
-    {"code_size", "code above Hanse's size limit keeps running, but cannot be deployed again",
-     "split the next version of these contracts",
-     [](BytesView code, const CodeScan&, replay::Fork) { return code.size() > kCodeSizeMax; }},
+    {"code_size", "code above the new group's size limit keeps running, but cannot be deployed again",
+     "split the next version of these contracts", nullptr},
     {"code_prefix",
      "code that starts with 0xef0100 or 0xef57 cannot run now, but may be a delegation or WebAssembly on Hanse",
      "check that these accounts hold no assets",
@@ -123,10 +122,11 @@ constexpr CodeRule kCodeRules[] = {
 };
 using RuleMatches = std::bitset<std::size(kCodeRules)>;
 
-RuleMatches match_rules(BytesView code, replay::Fork old_fork) {
+RuleMatches match_rules(BytesView code, replay::Fork old_fork, std::size_t size_limit) {
   const CodeScan scan = scan_code(code);
   RuleMatches matches;
-  for (std::size_t i = 0; i < matches.size(); ++i) matches[i] = kCodeRules[i].applies(code, scan, old_fork);
+  for (std::size_t i = 0; i < matches.size(); ++i)
+    matches[i] = kCodeRules[i].applies ? kCodeRules[i].applies(code, scan, old_fork) : code.size() > size_limit;
   return matches;
 }
 
@@ -152,11 +152,13 @@ Result<Findings> find_collisions(const ledger::LedgerView& view, replay::Fork ol
 
   Findings findings;
   if (!contracts.empty())
-    findings.push_back({Severity::blocker, "address_collision",
-                        "there is code or storage at addresses that Hanse reserves for built-in contracts and "
-                        "precompiles: " +
-                            contracts.describe(),
-                        "move the assets elsewhere, and remove the code and storage on the old chain"});
+    findings.push_back(
+        {Severity::blocker, "address_collision",
+         "there is code or storage at addresses that Hanse reserves for built-in contracts and "
+         "precompiles: " +
+             contracts.describe(),
+         "this chain can move only if the contract can destroy itself on the old chain. Otherwise, deploy "
+         "your contracts again in a new group, and keep the old nodes as an archive"});
   // No key exists for these addresses, and the balances stay in the state trie. A blocker would let anyone stop the
   // move by sending one wei.
   if (!funded.empty())
@@ -167,7 +169,7 @@ Result<Findings> find_collisions(const ledger::LedgerView& view, replay::Fork ol
 }
 
 Result<Findings> find_code_differences(const ledger::LedgerView& view, replay::Fork old_fork,
-                                       const OnProgress& on_progress) {
+                                       const OnProgress& on_progress, std::size_t size_limit) {
   std::unordered_map<Hash, RuleMatches> by_code_hash;
   std::array<AccountList, std::size(kCodeRules)> accounts;
   U256 supply;
@@ -180,7 +182,7 @@ Result<Findings> find_code_differences(const ledger::LedgerView& view, replay::F
     const auto [entry, is_new] = by_code_hash.try_emplace(*account.code_hash);
     if (is_new) {
       const Bytes code = TRY(code_of(view, account));
-      entry->second = match_rules(code, old_fork);
+      entry->second = match_rules(code, old_fork, size_limit);
     }
     for (std::size_t i = 0; i < accounts.size(); ++i)
       if (entry->second[i]) accounts[i].add(address);

@@ -29,15 +29,15 @@ class TestImport {
   static constexpr std::uint64_t kChainId = 4321, kTimestamp = 100;
 
   // `alloc` is the content of the old genesis' JSON object. The validators have the keys 1 to 3.
-  explicit TestImport(std::string_view alloc = "") {
+  explicit TestImport(std::string_view alloc = "", std::string_view gas_limit = "0x3b9aca01") {
     std::set<std::string> validators{to_hex(test_address(1)), to_hex(test_address(2)), to_hex(test_address(3))};
     std::string extra = to_hex(Bytes(32));
     for (const std::string& validator : validators) extra += validator;
     const std::string text = fmt::format(
         R"({{"config": {{"chainId": {}, "homesteadBlock": 0, "eip150Block": 0, "eip155Block": 0, "eip158Block": 0,
              "byzantiumBlock": 0, "clique": {{"period": 5, "epoch": 30000}}}}, "timestamp": "{:#x}",
-             "difficulty": "0x1", "gasLimit": "0x3b9aca01", "extraData": "0x{}{}", "alloc": {{{}}}}})",
-        kChainId, kTimestamp, extra, to_hex(Bytes(65)), alloc);
+             "difficulty": "0x1", "gasLimit": "{}", "extraData": "0x{}{}", "alloc": {{{}}}}})",
+        kChainId, kTimestamp, gas_limit, extra, to_hex(Bytes(65)), alloc);
     write_small_file(path("genesis.json"), text, kPublicMode).value();
     migration = replay::Migration::create(path("move"), path("genesis.json")).value();
   }

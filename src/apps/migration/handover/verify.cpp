@@ -154,7 +154,8 @@ Result<Verification> verify_move(const VerifyOptions& options) {
   std::string directory;
   if (options.work_directory.empty()) directory = temporary.emplace("verify").path();
   else directory = TRY(replay_directory_in(options, digest));
-  const auto migration = TRY(replay::Migration::create(directory, options.genesis_file));
+  const auto migration =
+      TRY(replay::Migration::create(directory, options.genesis_file, replay::client_named(options.client)));
   Verification verification{
       .assumptions = {fmt::format("the genesis file with the SHA-256 {} is authentic", to_hex(digest))}};
   const auto verified = verify_path(options, *migration, verification);

@@ -16,6 +16,7 @@ struct VerifyOptions {
   std::vector<std::string> signature_files;
   std::string proof_file, archive;  // One of the two.
   std::string work_directory;       // Keeps the replay, so that it can resume. Defaults to a temporary directory.
+  std::string client;               // The old nodes' client. Defaults to a guess.
   OnProgress on_progress;
 };
 
