@@ -85,12 +85,15 @@ export async function assertSameHistory(url, { blocks, receipts, logs }) {
  * @param {string} url
  * @param {Answers} expected
  */
-export async function assertSameState(url, { accounts }) {
+export async function assertSameState(url, { accounts, blocks }) {
+  const { number: last, hash } = blocks.at(-1);
   let slots = 0;
   for (const [address, { balance, nonce, code, root, storage }] of Object.entries(accounts)) {
     const proof = await rpc(url, 'eth_getProof', address, [], 'latest');
     assert.deepEqual([BigInt(proof.balance), Number(proof.nonce)], [BigInt(balance), nonce], address);
     assert.equal(await rpc(url, 'eth_getCode', address, 'latest'), `0x${(code ?? '').replace('0x', '')}`, address);
+    assert.equal(BigInt(await rpc(url, 'eth_getBalance', address, last)), BigInt(balance), address);
+    assert.equal(Number(await rpc(url, 'eth_getTransactionCount', address, { blockHash: hash })), nonce, address);
     if (code) assert.equal(proof.storageHash, `0x${root.replace('0x', '')}`, address);
     for (const [slot, value] of Object.entries(storage ?? {})) {
       assert.equal(BigInt(await rpc(url, 'eth_getStorageAt', address, slot, 'latest')), BigInt(`0x${value}`), `${address} ${slot}`);

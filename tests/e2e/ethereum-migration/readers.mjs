@@ -28,7 +28,7 @@ async function describe(moved) {
 
 /** @param {Group} group */
 async function checkRpc({ web3, lastOldBlock, logs }) {
-  await assert.rejects(rpc(web3, 'eth_getBalance', logs[0].address, hex(lastOldBlock)), /was imported without its state/);
+  await assert.rejects(rpc(web3, 'eth_getBalance', logs[0].address, hex(lastOldBlock - 1)), /was imported without its state/);
   await assert.rejects(rpc(web3, 'debug_traceTransaction', logs[0].transactionHash), /was imported/);
   assert.deepEqual(await rpc(web3, 'debug_traceBlockByNumber', hex(lastOldBlock + 1)), []);
   const blocks = await Promise.all([-2, -1, 0, 1].map(offset => rpc(web3, 'eth_getBlockByNumber', hex(lastOldBlock + offset), false)));

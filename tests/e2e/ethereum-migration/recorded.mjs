@@ -2,13 +2,14 @@
 // Copyright the Hanse authors
 // Moves a chain that was recorded from geth, with the answers that geth gave.
 import assert from 'node:assert/strict';
-import { cpSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
+import { appendFileSync, cpSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { gunzipSync } from 'node:zlib';
 import { accounts, ethers, option, rpc, setKey, until } from '../harness/chain.mjs';
 import { expectOutput } from '../harness/commands.mjs';
 import { atEveryKillPoint } from '../harness/interrupt.mjs';
+import { checkMonitoring, checkRaisedLimits, checkUnansweredQueries, kCodeSizeLimit, kDeclaredGasLimit } from './after-move.mjs';
 import { assertSameHistory, assertSameState } from './answers.mjs';
 import { migrate, Move } from './move.mjs';
 import { kChainId } from './old-network.mjs';
@@ -65,6 +66,8 @@ export async function moveRecordedChain(chain) {
   await rpc(url, 'eth_sendRawTransaction', await rpc(url, 'eth_getRawTransactionByHash', transactionHash));
   await pay(url);
   assert.equal((await rpc(url, 'eth_getTransactionReceipt', transactionHash)).blockNumber, blockNumber, 'an old transaction ran again');
+  await checkMonitoring(url, last);
+  await checkUnansweredQueries(move, last);
   chain.run(...move.verifyCommand(blocksFile, move.proveLatestBlock()));
   expectOutput(1, /block/, ...move.switchCommand());
   await checkReaders({ dir: chain.dir, web3: url, lastOldBlock: last });
@@ -148,21 +151,26 @@ export async function surviveKills(chain) {
  */
 export async function operate(chain) {
   const [node0, node1] = ['node0', 'node1'].map(name => join(chain.dir, name)), planned = join(node0, 'groups/group0/genesis');
-  writeFileSync(planned, setKey('block_limit', 20)(readFileSync(planned, 'utf8'))); // Fewer blocks must then stay out of archives.
+  const limits = `code_size_limit = ${kCodeSizeLimit}\ndeclared_gas_limit = ${kDeclaredGasLimit}\n\n[features]\nadjustable_limits = 1`;
+  // With a lower block_limit, fewer blocks must stay out of archives.
+  writeFileSync(planned, setKey('block_limit', 20)(readFileSync(planned, 'utf8')).replace('[features]', limits));
   const move = prepare(chain), [backup, archive] = ['backup', 'archive'].map(name => move.scratch(name));
   chain.run(...move.switchCommand());
   chain.start();
-  await pay(chain.web3(0));
+  await checkRaisedLimits(chain.web3(0));
   await chain.jsonLater('node', 'add', chain.dir);
   chain.count = 2;
   await chain.agree(60_000);
-  await assert.rejects(rpc(chain.web3(1), 'eth_getBlockByNumber', '0x1', true), /not kept on this node/);
+  await until('the new member has the old blocks', 60_000, () => rpc(chain.web3(1), 'eth_getBlockByNumber', '0x1', true).catch(() => false));
+  await assertSameHistory(chain.web3(1), answers);
   chain.stop();
+  appendFileSync(join(node1, 'config.ini'), '\n[archive]\nbackfill = no\n');
   renameSync(join(node1, 'groups/group0/data.initialised'), join(node1, 'groups/group0/data.lost'));
   chain.start();
   await pay(chain.web3(0));
   const joined = Number((await chain.agree(60_000)).block_number);
   await until('enough blocks follow for an archive', 120_000, async () => Number((await pay(chain.web3(0))).blockNumber) > joined + 260);
+  await assert.rejects(rpc(chain.web3(1), 'eth_getBlockByNumber', '0x1', true), /not kept on this node/);
 
   chain.run('backup', node0, backup);
   chain.stop();
