@@ -106,6 +106,12 @@ export async function rejectChanges(chain) {
   writeFileSync(file, JSON.stringify(withSlot));
   expectOutput(1, /genesis/, ...migrate('import', new Move(chain, file, 'other').dir, '--file', blocksFile));
 
+  // geth seals the same blocks if the file schedules Shanghai, because this chain has no London at first, and never merges.
+  const withShanghai = JSON.parse(readFileSync(genesis, 'utf8'));
+  withShanghai.config.shanghaiTime = 0;
+  writeFileSync(file, JSON.stringify(withShanghai));
+  assert.equal(new Move(chain, file, 'shanghai').importBlocks('--file', blocksFile).last_hash, answers.blocks[last].hash);
+
   expectOutput(1, /signatures|quorum/, ...move.switchCommand(move.signatures.slice(0, 1)));
   expectOutput(1, /signatures|quorum/, ...move.switchCommand([move.signatures[0], move.signatures[0]]));
   expectOutput(1, /validator/, ...migrate('sign', move.dir, ...move.keyOptions(2)));

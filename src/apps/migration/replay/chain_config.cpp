@@ -129,6 +129,14 @@ class ConfigReader {
     if (!validators.empty()) config_.validator_sets[std::max<std::uint64_t>(first_block, 1)] = validators;
   }
 
+  // In geth, a fork that is scheduled by time also waits for London's block.
+  void set_fork_after_london(std::uint64_t timestamp, Fork fork) {
+    const auto apply = [fork](Rules& rules) {
+      if (rules.fork >= Fork::london) rules.fork = fork;
+    };
+    config_.changes.push_back({timestamp, true, std::nullopt, apply});
+  }
+
   void read_forks() {
     const bool is_besu = config_.client == Client::besu;
     const bool has_free_blobs = is_besu && (json_.flag("zeroBaseFee") == true || json_.flag("fixedBaseFee") == true);
@@ -138,7 +146,8 @@ class ConfigReader {
       if (!from || (fork == Fork::paris && !is_besu)) continue;
       if (fork == Fork::constantinople && !is_besu && !json_.has("petersburgBlock")) fork = Fork::petersburg;
       const When when{*from, key.ends_with("Time")};
-      set(when, &Rules::fork, fork);
+      if (when.is_time && !is_besu && json_.has("londonBlock")) set_fork_after_london(when.from, fork);
+      else set(when, &Rules::fork, fork);
       forks_[when.from] = when.is_time;
       if (const auto blobs = schedule ? schedule->section(key.substr(0, key.size() - 4)) : std::nullopt)
         fraction = blobs->number("baseFeeUpdateFraction").value_or(fraction);

@@ -36,7 +36,7 @@ class JsonSection {
   std::optional<U256> big_number(std::string_view key, bool is_hex = false) const;
   std::optional<std::uint64_t> number(std::string_view key, bool is_hex = false) const;
   Bytes bytes(std::string_view key, bool may_be_odd = false) const;  // An odd number of digits gets a leading zero.
-  std::optional<Address> address(std::string_view key) const;  // An empty string counts as absent.
+  std::optional<Address> address(std::string_view key) const;        // An empty string counts as absent.
   std::vector<Address> addresses(std::string_view key) const;
 
   // These parse a text that belongs to `key`, which may also be the key itself.
