@@ -35,7 +35,8 @@ enum class Feature : std::uint8_t {
   tx_identity_v2 = 19,         // native identities cover field boundaries (protocol/transactions/identity.hpp)
   confidential_payments = 20,  // the verifier of encrypted transfers (docs/reference/confidential-formats.md)
   timed_governance = 21,       // proposals and emergency freezes expire by block time (docs/reference/permissions.md)
-  fisco2_rules = 22,           // the transactions and contracts of FISCO BCOS 2.x (docs/develop/fisco-bcos-2.md)
+  adjustable_limits = 22,      // the code size limit and the declared gas limit are settings (protocol/limits.hpp)
+  fisco2_rules = 23,           // the transactions and contracts of FISCO BCOS 2.x (docs/develop/fisco-bcos-2.md)
 };
 
 struct NamedFeature {
@@ -66,6 +67,7 @@ constexpr NamedFeature kFeatures[] = {
     {Feature::tx_identity_v2, "tx_identity_v2"},
     {Feature::confidential_payments, "confidential_payments"},
     {Feature::timed_governance, "timed_governance"},
+    {Feature::adjustable_limits, "adjustable_limits", true},
     {Feature::fisco2_rules, "fisco2_rules", true},
 };
 

@@ -132,7 +132,7 @@ std::string consensus_text(const GroupConfig& config) {
 bool is_consensus_kind(const NamedFeature& feature) { return consensus_named(feature.name).has_value(); }
 
 Result<void> read_features(ConfigFile& file, Features& features) {
-  for (const NamedFeature& each : kSupportedFeatures) {
+  for (const NamedFeature& each : kFeatures) {
     if (is_consensus_kind(each)) continue;
     const auto value = file.find("features", each.name);
     if (!value) continue;
@@ -148,7 +148,7 @@ Result<void> read_adjusted_limits(ConfigFile& file, GroupConfig& config) {
   for (const std::string_view key : {kCodeSizeLimitKey, kDeclaredGasLimitKey}) {
     const auto value = file.find("tx", key);
     if (!value) continue;
-    if (!config.features.has(kAdjustableLimits.feature))
+    if (!config.features.has(Feature::adjustable_limits))
       return std::unexpected(file.error_at("tx", key, "requires adjustable_limits = 1 in [features]"));
     if (const auto changed = change_setting(config, key, *value, 0); !changed)
       return std::unexpected(file.error_at("tx", key, "cannot be set: " + changed.error().text));
@@ -303,7 +303,7 @@ std::string Genesis::to_text() const {
   for (const std::string_view key : {kCodeSizeLimitKey, kDeclaredGasLimitKey})
     if (const std::uint64_t limit = adjusted_limit(config, key)) text += fmt::format("{} = {}\n", key, limit);
   text += "\n[features]\n";
-  for (const NamedFeature& each : kSupportedFeatures)
+  for (const NamedFeature& each : kFeatures)
     if (config.features.has(each.feature) && !is_consensus_kind(each)) text += fmt::format("{} = 1\n", each.name);
   text += "\n[alloc]\n";
   for (const auto& [address, balance] : balances)

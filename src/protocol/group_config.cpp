@@ -6,9 +6,8 @@
 
 #include "base/hex.hpp"
 #include "protocol/bound_hash.hpp"
-#include "protocol/limits.hpp"
-#include "protocol/rotation.hpp"
 #include "protocol/fisco2_id.hpp"
+#include "protocol/rotation.hpp"
 
 namespace hanse {
 namespace {
@@ -108,9 +107,9 @@ Result<void> check_config(const GroupConfig& config) {
   if (config.empty_block_period_ms > kEmptyBlockPeriodMsMax)
     return fail(Code::bad_config, "empty_block_period_ms is {}, but must be at most {}", config.empty_block_period_ms,
                 kEmptyBlockPeriodMsMax);
-  if (config.features.bits & ~supported_features().bits)
+  if (config.features.bits & ~Features::known().bits)
     return fail(Code::bad_config, "the group uses features that this version does not support (0x{:x}); upgrade Hanse",
-                config.features.bits & ~supported_features().bits);
+                config.features.bits & ~Features::known().bits);
   return {};
 }
 

@@ -7,7 +7,7 @@
 namespace hanse {
 
 std::uint64_t adjusted_limit(const GroupConfig& config, std::string_view key) {
-  if (!config.features.has(kAdjustableLimits.feature)) return 0;
+  if (!config.features.has(Feature::adjustable_limits)) return 0;
   const auto setting = std::ranges::find(config.settings, key, &Setting::key);
   if (setting == config.settings.end()) return 0;
   return static_cast<std::uint64_t>(parse_int<std::int64_t>(setting->value).value_or(0));

@@ -4,28 +4,9 @@
 // the gas limit that a transaction may declare. Both are stored only in GroupConfig::settings.
 #pragma once
 
-#include <algorithm>
-#include <array>
-
 #include "protocol/transaction.hpp"
 
 namespace hanse {
-
-constexpr NamedFeature kAdjustableLimits{Feature{32}, "adjustable_limits", true};
-
-// Every feature that this release can run, in the order of a genesis file.
-constexpr auto kSupportedFeatures = [] {
-  std::array<NamedFeature, std::size(kFeatures) + 1> all{};
-  std::ranges::copy(kFeatures, all.begin());
-  all.back() = kAdjustableLimits;
-  return all;
-}();
-
-constexpr Features supported_features() {
-  Features all;
-  for (const NamedFeature& one : kSupportedFeatures) all.set(one.feature);
-  return all;
-}
 
 constexpr std::string_view kCodeSizeLimitKey = "code_size_limit", kDeclaredGasLimitKey = "declared_gas_limit";
 constexpr std::size_t kCodeSizeLimitMax = 1u << 20;

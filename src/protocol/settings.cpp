@@ -54,10 +54,10 @@ constexpr NumberKey kNumbers[] = {
                                                     Feature::block_hash_history),
     {kCodeSizeLimitKey, kCodeSizeMax, kCodeSizeLimitMax,
      [](const GroupConfig& config) { return static_cast<Number>(code_size_limit(config, TransactionKind::web3)); },
-     nullptr, kAdjustableLimits.feature},
+     nullptr, Feature::adjustable_limits},
     {kDeclaredGasLimitKey, 100'000, std::numeric_limits<Number>::max(),
      [](const GroupConfig& config) { return static_cast<Number>(declared_gas_limit(config)); }, nullptr,
-     kAdjustableLimits.feature},
+     Feature::adjustable_limits},
     {kPeriodKey, 1, kU32Max, nullptr, nullptr},
     {kSeatsKey, 1, kU32Max, nullptr, nullptr},
     {"executor_version", 0, kU32Max, nullptr, nullptr},
@@ -151,7 +151,7 @@ constexpr NamedFeature kSwitches[] = {{Feature::state_trie, "feature_state_trie"
                                       {Feature::wasm, "feature_wasm"},
                                       {Feature::confidential_payments, "feature_confidential_payments"},
                                       {Feature::timed_governance, "feature_timed_governance"},
-                                      {kAdjustableLimits.feature, "feature_adjustable_limits"},
+                                      {Feature::adjustable_limits, "feature_adjustable_limits"},
                                       {Feature::tx_identity_v2, kIdentityV2Key}};
 constexpr std::string_view kVersionAtFirst = "3.16.4";  // whose clients and contracts this ledger serves
 
@@ -314,7 +314,7 @@ std::optional<Setting> setting_of(const GroupConfig& config, std::string_view ke
 }
 
 Result<void> check_change(GroupConfig next, Features before) {
-  next.features.bits &= supported_features().bits | ~before.bits;
+  next.features.bits &= Features::known().bits | ~before.bits;
   return check_config(next);
 }
 

@@ -56,7 +56,7 @@ Result<FeatureSupport> query_feature_support(const net::ServerUrl& url, const st
 
 Result<void> check_members_upgraded(const net::ServerUrl& url, const std::string& group,
                                     std::span<const ProposedChange> changes) {
-  for (const NamedFeature& feature : std::span(kSupportedFeatures).subspan(std::to_underlying(Feature::execution_v2))) {
+  for (const NamedFeature& feature : std::span(kFeatures).subspan(std::to_underlying(Feature::execution_v2))) {
     const std::string key = fmt::format("feature_{}", feature.name);
     if (std::ranges::count(changes, key, &ProposedChange::name) == 0) continue;
     const auto support = TRY(query_feature_support(url, group, feature));

@@ -84,7 +84,8 @@ Result<void> add_payments(Token& token, const Address& account, bool is_payee, B
 Result<PaymentHistory> find_payments(Token& token, const Address& account, BlockNumber first) {
   const BlockNumber oldest = TRY(read_oldest_block(token));
   // Block 0 has no events.
-  PaymentHistory history{.first_block = std::max(first, oldest), .lacks_blocks = oldest > std::max<BlockNumber>(first, 1)};
+  PaymentHistory history{.first_block = std::max(first, oldest),
+                         .lacks_blocks = oldest > std::max<BlockNumber>(first, 1)};
   PaymentsInOrder found;
   for (const bool is_payee : {false, true}) TRY(add_payments(token, account, is_payee, history.first_block, found));
   for (auto& [position, payment] : found) history.payments.push_back(std::move(payment));

@@ -95,7 +95,8 @@ Result<void> Wallet::reencrypt_old_buckets() {
   const Auditor auditor = TRY(token_.read_auditor());
   for (const std::vector<StoredBucket>& batch : batches_of(state.buckets)) {
     const confidential::SecretKey& old_key = keys_[batch.front().key_index.value_or(0)];
-    const Bytes context = encode_context({Operation::reencrypt, account_, account_, state.counter, auditor.epoch}, batch);
+    const Bytes context =
+        encode_context({Operation::reencrypt, account_, account_, state.counter, auditor.epoch}, batch);
     const auto [payload, zero_proof] =
         TRY(confidential::prove_reencryption(token_.domain(), old_key, confidential::Reader::owner, state.key,
                                              auditor.key, ciphertexts_of(batch), sum_of(batch), context));

@@ -8,7 +8,6 @@
 
 #include "base/plant.hpp"
 #include "base/probe.hpp"
-#include "protocol/limits.hpp"
 #include "scheduling/group/core_parts.hpp"
 #include "scheduling/group/payload.hpp"
 
@@ -435,7 +434,7 @@ void GroupCore::Parts::spread_status(Effects& effects) {
 void GroupCore::Parts::send_status(std::optional<NodeId> to, Effects& effects) {
   effects.push_back(SendPeer{
       to, SyncStatus{appended, appended_header, replica->epoch(), replica->view(), now - overshoot, is_silent(),
-                     first_whole, supported_features().bits, empty_blocks.recovery.last(), startup.is_pending()}});
+                     first_whole, Features::known().bits, empty_blocks.recovery.last(), startup.is_pending()}});
   if (const auto question = replica->question()) effects.push_back(SendPeer{to, StandingRequest{*question}});
 }
 

@@ -4,7 +4,6 @@
 
 #include "computing/executor/calls/call.hpp"
 #include "computing/executor/calls/overridden_state.hpp"
-#include "protocol/limits.hpp"
 #include "services/light/proven_state.hpp"
 
 namespace hanse::light {
@@ -34,7 +33,7 @@ executor::BlockContext context_after(const Block& block, const GroupConfig& conf
 Result<CallReply> run_after(ProvenChain& chain, const BlockPtr& block, const port::CallContract& call,
                             const std::atomic<bool>& is_late, Run run) {
   const auto config = TRY(chain.config_after(*block));
-  if ((config.features.bits & ~supported_features().bits) != 0)
+  if ((config.features.bits & ~Features::known().bits) != 0)
     return fail(Code::not_supported,
                 "the group uses features that this version does not support; upgrade the light client");
   if (call.chain_id.value_or(config.web3_chain_id) != config.web3_chain_id)

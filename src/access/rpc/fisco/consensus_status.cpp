@@ -73,14 +73,14 @@ std::string latest_known(const Status& status) {
 
 void write_features(JsonWriter& json, Features features) {
   json.key("features").begin_array();
-  for (const NamedFeature& one : kSupportedFeatures)
+  for (const NamedFeature& one : kFeatures)
     if (features.has(one.feature)) json.text(one.name);
   json.end_array();
 }
 
 // The features that this node can run, and those of each connected peer that reports them.
 void write_peer_features(JsonWriter& json, const Status& status) {
-  write_features(json, supported_features());
+  write_features(json, Features::known());
   json.key("peerFeatures").begin_array();
   for (const PeerHead& peer : status.peers) {
     if (peer.supported_features == 0) continue;

@@ -162,7 +162,7 @@ Result<SwitchResult> switch_group(const replay::Migration& migration, const NewG
                                   const std::vector<std::string>& signature_files, const OnProgress& on_progress) {
   const auto signatures = TRY(load_signatures(signature_files));
   SwitchResult result{.manifest = TRY(load_own_manifest(migration))};
-  const bool has_limits = result.manifest.genesis.config.features.has(kAdjustableLimits.feature);
+  const bool has_limits = result.manifest.genesis.config.features.has(Feature::adjustable_limits);
   const auto prepared = TRY(prepare_switch(migration, target, has_limits ? OldLimits::inherited : OldLimits::dropped));
   TRY(check_same_manifest(result.manifest, prepared.manifest));
   const auto status = TRY(migration.status());

@@ -89,7 +89,7 @@ std::string manifest_difference(const Manifest& saved, const Manifest& computed)
 
 void inherit_limit(GroupConfig& config, std::string_view key, std::uint64_t old_limit, std::uint64_t default_limit) {
   if (old_limit <= default_limit || adjusted_limit(config, key) != 0) return;
-  config.features.set(kAdjustableLimits.feature);
+  config.features.set(Feature::adjustable_limits);
   const auto at = std::ranges::lower_bound(config.settings, key, {}, &Setting::key);
   config.settings.insert(at, {std::string(key), std::to_string(old_limit)});
 }
