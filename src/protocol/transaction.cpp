@@ -9,6 +9,7 @@
 #include "protocol/limits.hpp"
 #include "protocol/rotation.hpp"
 #include "protocol/system_contracts.hpp"
+#include "protocol/transactions/fisco2_transaction.hpp"
 #include "protocol/transactions/hinted_signers.hpp"
 #include "protocol/transactions/native_transaction.hpp"
 #include "protocol/transactions/path_transaction.hpp"
@@ -27,6 +28,8 @@ Result<void> check_kind(Suite suite, TransactionKind kind, BytesView encoded) {
     return fail(Code::malformed, "unknown transaction kind {}", static_cast<int>(kind));
   return {};
 }
+
+bool hash_covers_signature(const Transaction& tx) { return tx.kind == TransactionKind::web3 || is_fisco2(tx); }
 
 Result<void> check_chain_and_group(const GroupConfig& config, const Transaction& tx) {
   if (tx.kind == TransactionKind::web3) {
@@ -122,6 +125,11 @@ Result<Transaction> decode_stored_transaction(Suite suite, EncodedTransaction en
 
 Result<UnverifiedTransaction> parse_transaction(Suite suite, EncodedTransaction encoded) {
   TRY(check_kind(suite, encoded.kind, encoded.bytes));
+  if (encoded.kind == TransactionKind::native && has_fisco2_encoding(encoded.bytes)) {
+    UnverifiedTransaction parsed = TRY(parse_fisco2_transaction(suite, encoded.bytes));
+    parsed.named_sender = encoded.named_sender;
+    return parsed;
+  }
   auto parsed = encoded.kind == TransactionKind::native ? parse_native_transaction(encoded.bytes)
                                                         : parse_web3_transaction(encoded.bytes);
   if (parsed) parsed->tx.encoded = std::move(encoded.bytes), parsed->named_sender = encoded.named_sender;
@@ -132,7 +140,7 @@ Result<UnverifiedTransaction> parse_transaction(Suite suite, EncodedTransaction 
 void put_hashes(Suite suite, std::span<UnverifiedTransaction> parsed) {
   std::vector<BytesView> messages;
   for (const UnverifiedTransaction& one : parsed)
-    messages.push_back(one.tx.kind == TransactionKind::web3 ? one.tx.encoded : one.signed_bytes);
+    messages.push_back(hash_covers_signature(one.tx) ? one.tx.encoded : one.signed_bytes);
   std::vector<Hash> hashes(parsed.size());
   hash_each(suite, messages, hashes);
   for (std::size_t i = 0; i < parsed.size(); ++i) {
@@ -159,12 +167,13 @@ std::vector<Result<Transaction>> with_signers(Suite suite, std::span<UnverifiedT
                                               std::span<HintSlot> hints) {
   std::vector<BytesView> messages;
   for (const UnverifiedTransaction& one : hashed)
-    if (one.tx.kind == TransactionKind::web3) messages.push_back(one.signed_bytes);   // else the hash is what was signed
+    if (hash_covers_signature(one.tx)) messages.push_back(one.signed_bytes);  // else the hash is what was signed
   std::vector<Hash> hashes(messages.size());
   hash_each(suite, messages, hashes);
   std::vector<SignedDigest> signatures;
   for (std::size_t next = 0; const UnverifiedTransaction& one : hashed)
-    signatures.push_back({one.tx.kind == TransactionKind::web3 ? hashes[next++] : one.tx.hash, one.signature, true, one.named_sender});
+    signatures.push_back(
+        {hash_covers_signature(one.tx) ? hashes[next++] : one.tx.hash, one.signature, true, one.named_sender});
   const auto signers = recover_all(suite, signatures, hints);
 
   const PublicKey nobody;
@@ -190,6 +199,8 @@ std::vector<Result<Transaction>> with_signers(Suite suite, std::span<UnverifiedT
 }
 
 Result<void> check_transaction(const GroupConfig& config, const Transaction& tx) {
+  if (is_fisco2(tx) && !config.features.has(Feature::fisco2_rules))
+    return fail(Code::malformed, "only groups that were created with --fisco2 accept FISCO BCOS 2.x transactions");
   TRY(check_path_transaction(config.features, tx));
   TRY(check_chain_and_group(config, tx));
   if (!tx.to) TRY(check_init_code_size(config, tx));
@@ -200,7 +211,7 @@ Result<void> check_transaction(const GroupConfig& config, const Transaction& tx)
   const std::uint64_t gas = usable_gas_limit(config, tx);
   if (const std::uint64_t least = intrinsic_gas(tx); tx.kind == TransactionKind::web3 && gas < least)
     return fail(Code::execution_failed, "intrinsic gas too low: gas {}, minimum needed {}", gas, least);
-  TRY(check_is_uncut(tx));
+  if (!is_fisco2(tx)) TRY(check_is_uncut(tx));
   return check_claim_nonce(config, tx);
 }
 

@@ -7,6 +7,7 @@
 #include "base/check.hpp"
 #include "protocol/rotation.hpp"
 #include "protocol/system_contracts.hpp"
+#include "protocol/transactions/fisco2_transaction.hpp"
 #include "protocol/transactions/native_transaction.hpp"
 
 namespace hanse {
@@ -17,6 +18,7 @@ constexpr std::string_view kIdentityV2Domain = "hanse/tx/2";
 
 // Together with the hash, these sizes determine every signed field.
 Bytes field_sizes(const Transaction& tx) {
+  if (is_fisco2(tx)) return {};  // Its hash covers the sizes.
   const auto wire = tars::decode<native::Transaction>(tx.encoded);
   CHECK(wire.has_value());
   const native::TransactionData& data = wire->data;
