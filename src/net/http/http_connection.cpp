@@ -6,6 +6,7 @@
 
 #include "base/check.hpp"
 #include "net/address.hpp"
+#include "net/websocket/length_prefix.hpp"
 #include "net/websocket/web_socket_session.hpp"
 
 namespace hanse::net {
@@ -158,7 +159,14 @@ void HttpConnection::judge_by(const std::shared_ptr<const TlsContext>& tls) {
 void HttpConnection::parse() {
   parsing_ = true;
   while (begin_ < end_ && !ending_ && !is_full()) {
-    if (!parser_.started()) request_since_ = side_.now;
+    if (!parser_.started()) {
+      request_since_ = side_.now;
+      const bool is_first = first_slot_number_ == 0 && slots_.empty();
+      if (is_first && shared_.config.upgrade_check && starts_length_prefix(buffer_[begin_])) {
+        begin_length_prefixed();
+        break;
+      }
+    }
     const auto used = parser_.put({buffer_.data() + begin_, end_ - begin_});
     if (!used) {
       refuse(used.error());
@@ -190,15 +198,28 @@ void HttpConnection::go_on() {
   count_answer_bytes(slots_.back().bytes(), 0);
 }
 
-void HttpConnection::dispatch() {
-  Slot slot{.close_after = !parser_.keep_alive(), .http_1_0 = parser_.is_http_1_0()};
-  HttpRequest request = parser_.take();
-  shared_.hold_request(request_bytes_, 0);
+void HttpConnection::describe_client(HttpRequest& request) {
   request.peer = peer_;
   request.is_from_loopback = is_from_loopback_;
   request.has_tls = socket_->has_tls();
   if (request.has_tls && !certificate_) certificate_ = std::make_shared<const TlsPeer>(socket_->tls_peer());
   if (certificate_ && !certificate_->subject.empty()) request.certificate = certificate_;
+}
+
+// The origin policy does not apply, because a web page cannot choose the first bytes of a connection.
+void HttpConnection::begin_length_prefixed() {
+  HttpRequest request{.method = "GET", .target = std::string(kLengthPrefixedTarget)};
+  describe_client(request);
+  request.body = buffer_.substr(begin_, end_ - begin_);
+  begin_ = end_ = 0;
+  check_upgrade(std::move(request), {});
+}
+
+void HttpConnection::dispatch() {
+  Slot slot{.close_after = !parser_.keep_alive(), .http_1_0 = parser_.is_http_1_0()};
+  HttpRequest request = parser_.take();
+  shared_.hold_request(request_bytes_, 0);
+  describe_client(request);
   if (const auto& policy = shared_.config.origin_policy) {
     if (const auto allowed = check_request(*policy, request); !allowed) {
       turn_away(allowed.error());

@@ -108,7 +108,9 @@ class HttpConnection : public std::enable_shared_from_this<HttpConnection> {
   void turn_away(const Error& why);
   void parse();
   void go_on();
+  void describe_client(HttpRequest& request);
   void dispatch();
+  void begin_length_prefixed();
   void check_upgrade(HttpRequest request, Slot slot);
   void upgrade(const HttpRequest& request, WebSocketHandler handler);
   void refuse(HttpStatus status, std::string_view why = {});

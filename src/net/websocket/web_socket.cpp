@@ -7,6 +7,7 @@
 
 #include "base/check.hpp"
 #include "base/text_encoding.hpp"
+#include "net/websocket/length_prefix.hpp"
 #include "net/websocket/web_socket_session.hpp"
 #include "net/websocket/web_socket_teardown.hpp"
 
@@ -78,6 +79,12 @@ WebSocketSession::~WebSocketSession() {
 }
 
 void WebSocketSession::accept(const HttpRequest& request, WebSocketHandler handler) {
+  if (request.target == kLengthPrefixedTarget) {
+    is_length_prefixed_ = true;
+    wire_->message.commit(asio::buffer_copy(wire_->message.prepare(request.body.size()), asio::buffer(request.body)));
+    shared_from_this()->open(handler, request.target);  // It may end at once, which releases its owner.
+    return;
+  }
   const HttpServerConfig& config = shared_.config;
   const auto ms = [](std::uint32_t count) { return std::chrono::milliseconds(count); };
   // Beast's own timer for idle clients sees only what they send, and ends one that is still reading.
@@ -91,20 +98,61 @@ void WebSocketSession::accept(const HttpRequest& request, WebSocketHandler handl
   wire_->stream.async_accept(beast_request(request), [self = shared_from_this(), target = request.target,
                                                       handler = std::move(handler)](ErrorCode error) {
     if (error || self->ended_) return self->end();
-    self->open_ = true;
-    self->heard();
-    self->receiver_ = handler(WebSocket(self, self->connection_->peer(), target));
-    self->read();
+    self->open(handler, target);
   });
 }
 
-void WebSocketSession::read() {
-  if (reading_ || ended_ || draining_) return;
+void WebSocketSession::open(const WebSocketHandler& handler, const std::string& target) {
+  open_ = true;
+  heard();
+  receiver_ = handler(WebSocket(weak_from_this(), connection_->peer(), target));
+  read();
+}
+
+bool WebSocketSession::may_read() {
+  if (reading_ || ended_ || draining_) return false;
+  const std::lock_guard lock(mutex_);
+  paused_ = under_way_ >= shared_.config.pipeline_count_max || waiting_bytes_ > shared_.config.answer_bytes_max;
+  return !paused_;
+}
+
+// The buffer may hold several messages. They wait there while the session is paused.
+void WebSocketSession::read_length_prefixed() {
+  beast::flat_buffer& buffer = wire_->message;
+  while (may_read()) {
+    const std::string_view received(static_cast<const char*>(buffer.cdata().data()), buffer.size());
+    const auto size = first_message_size(received, shared_.config.limits.body_bytes_max);
+    if (!size && shared_.config.turned_away) shared_.config.turned_away(connection_->peer(), size.error());
+    if (!size || !shared_.hold_request(message_bytes_, buffer.size())) {
+      end();
+    } else if (*size != 0) {
+      WebSocketMessage message{std::string(received.substr(0, *size)), true};
+      buffer.consume(*size);
+      if (*size > kReadBytes) buffer.shrink_to_fit();
+      deliver(std::move(message));
+    } else {
+      reading_ = true;
+      wire_->socket->async_read_some(buffer.prepare(kReadBytes),
+                                     [self = shared_from_this()](ErrorCode error, std::size_t count) {
+                                       self->wire_->message.commit(count);
+                                       self->on_read(error);
+                                     });
+    }
+  }
+}
+
+void WebSocketSession::deliver(WebSocketMessage message) {
+  message_since_.reset();
   {
     const std::lock_guard lock(mutex_);
-    paused_ = under_way_ >= shared_.config.pipeline_count_max || waiting_bytes_ > shared_.config.answer_bytes_max;
-    if (paused_) return;
+    ++under_way_;
   }
+  receiver_(std::move(message), Answer(weak_from_this()));
+}
+
+void WebSocketSession::read() {
+  if (is_length_prefixed_) return read_length_prefixed();
+  if (!may_read()) return;
   reading_ = true;
   wire_->stream.async_read_some(wire_->message, kReadBytes,
                                 [self = shared_from_this()](ErrorCode error, std::size_t) { self->on_read(error); });
@@ -114,16 +162,11 @@ void WebSocketSession::on_read(ErrorCode error) {
   reading_ = false;
   if (error || ended_) return end();
   heard();
-  if (wire_->stream.is_message_done()) {
+  if (!is_length_prefixed_ && wire_->stream.is_message_done()) {
     WebSocketMessage message{beast::buffers_to_string(wire_->message.data()), wire_->stream.got_binary()};
     wire_->message.clear();
     if (wire_->message.capacity() > kReadBytes) wire_->message.shrink_to_fit();
-    message_since_.reset();
-    {
-      const std::lock_guard lock(mutex_);
-      ++under_way_;
-    }
-    receiver_(std::move(message), Answer(weak_from_this()));
+    deliver(std::move(message));
   }
   if (!shared_.hold_request(message_bytes_, wire_->message.size())) return end();
   read();
@@ -183,9 +226,12 @@ void WebSocketSession::write() {
 void WebSocketSession::write_now() {
   if (ended_ || !open_) return;
   is_writing_ = true;
+  auto done = [self = shared_from_this()](ErrorCode error, std::size_t) { self->on_written(error); };
+  // One write per message, and so its own TLS record: the FISCO BCOS Go SDK decodes only one message per read.
+  if (is_length_prefixed_)
+    return asio::async_write(*wire_->socket, asio::buffer(writing_.message.bytes), std::move(done));
   wire_->stream.binary(writing_.message.binary);
-  wire_->stream.async_write(asio::buffer(writing_.message.bytes),
-                            [self = shared_from_this()](ErrorCode error, std::size_t) { self->on_written(error); });
+  wire_->stream.async_write(asio::buffer(writing_.message.bytes), std::move(done));
 }
 
 void WebSocketSession::on_written(ErrorCode error) {
@@ -207,7 +253,7 @@ void WebSocketSession::on_written(ErrorCode error) {
 }
 
 void WebSocketSession::check_deadlines(std::chrono::steady_clock::time_point now) {
-  if (wire_->message.size() > 0 && !message_since_) message_since_ = now;
+  if (wire_->message.size() > 0 && !message_since_ && reading_) message_since_ = now;
   const auto past = [now](auto since, std::uint32_t ms) { return now - since > std::chrono::milliseconds(ms); };
   if ((message_since_ && past(*message_since_, shared_.config.request_ms_max)) ||
       (is_writing_ && past(wire_->socket->write_began(), shared_.config.write_ms_max)))
@@ -230,7 +276,7 @@ void WebSocketSession::check_idle(std::chrono::steady_clock::time_point now) {
   if (!open_ || now - alive_since_ <= half) return;
   if (!pinged_at_) {
     pinged_at_ = now;
-    wire_->stream.async_ping({}, [self = shared_from_this()](ErrorCode) {});
+    if (!is_length_prefixed_) wire_->stream.async_ping({}, [self = shared_from_this()](ErrorCode) {});
   } else if (now - alive_since_ > 2 * half && now - *pinged_at_ > half) {
     end();
   }
@@ -246,7 +292,7 @@ void WebSocketSession::drain() {
 
 void WebSocketSession::go_away(std::string_view reason) {
   draining_ = false;
-  if (!std::exchange(open_, false)) return end();
+  if (!std::exchange(open_, false) || is_length_prefixed_) return end();
   {
     const std::lock_guard lock(mutex_);
     closing_ = true;

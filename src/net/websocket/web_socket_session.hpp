@@ -2,7 +2,7 @@
 // Copyright the Hanse authors
 // One WebSocket session: it takes over the socket of an HTTP connection, which stays as its place among the server's
 // connections. Beast does the protocol; here is what waits and how much of it may. On the connection's loop, but for
-// send(), answered() and close_soon().
+// send(), answered() and close_soon(). It also runs the sessions of length_prefix.hpp, which bypass Beast.
 #pragma once
 
 #include <deque>
@@ -37,7 +37,11 @@ class WebSocketSession : public std::enable_shared_from_this<WebSocketSession> {
   };
 
   void go_away(std::string_view reason = {});  // Sends status 1001, or 1008 if there is a reason.
+  void open(const WebSocketHandler& handler, const std::string& target);
+  bool may_read();
   void read();
+  void read_length_prefixed();
+  void deliver(WebSocketMessage message);
   void on_read(ErrorCode error);
   void put(Outgoing outgoing);
   void write();
@@ -51,6 +55,7 @@ class WebSocketSession : public std::enable_shared_from_this<WebSocketSession> {
   const std::unique_ptr<Wire> wire_;
   WebSocketReceiver receiver_;
   std::size_t message_bytes_ = 0;  // as much of a message as has come
+  bool is_length_prefixed_ = false;
   bool open_ = false, reading_ = false, is_writing_ = false, draining_ = false, ended_ = false;
   std::optional<std::chrono::steady_clock::time_point> message_since_;  // as the sweep saw it first
   std::chrono::steady_clock::time_point alive_since_ = std::chrono::steady_clock::now();
