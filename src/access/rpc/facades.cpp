@@ -4,6 +4,9 @@
 
 #include "access/rpc/checked_call.hpp"
 #include "access/rpc/fisco/handlers.hpp"
+#include "access/rpc/fisco2/handlers.hpp"
+#include "access/rpc/fisco2/session.hpp"
+#include "access/rpc/fisco2/shapes.hpp"
 #include "access/rpc/web3/errors.hpp"
 #include "access/rpc/web3/filters.hpp"
 #include "access/rpc/web3/handlers.hpp"
@@ -36,7 +39,9 @@ std::vector<Described> all_described(std::span<const Method<Context>> methods) {
 std::optional<std::string> requested_group(const web3::Group& group, const Described&, Params&) { return group.id; }
 
 std::optional<std::string> requested_group(const fisco::Groups&, const Described& method, Params& params) {
-  return method.params.front().name == "group" ? std::optional(params.text(0, "group")) : std::nullopt;
+  const Param& first = method.params.front();
+  if (first.name != "group") return std::nullopt;
+  return first.type == Type::number ? std::to_string(params.integer(0, "group")) : params.text(0, "group");
 }
 
 std::optional<web3::Group> restricted(const web3::Group& group, const auth::ClientPtr&, CheckedCall& call) {
@@ -100,9 +105,7 @@ struct Served {
 
 template <class Context>
 std::shared_ptr<const Served<Context>> served(std::span<const Method<Context>> methods, const std::string& name,
-                                              const RpcConfig& config, Registry& metrics) {
-  // FISCO BCOS uses Ethereum's code for a limit to mean that a group does not exist.
-  const int limit_code = name == kWeb3 ? int{web3::kLimitExceeded} : static_cast<int>(Code::rate_limited);
+                                              int limit_code, const RpcConfig& config, Registry& metrics) {
   return std::make_shared<const Served<Context>>(MethodTable<Context>(methods, name, metrics, name == kWeb3),
                                                  open_rpc(config.client_version, all_described(methods)), limit_code);
 }
@@ -130,6 +133,19 @@ Listener counting(Listener listener, std::shared_ptr<ClientTraffic> traffic) {
   return listener;
 }
 
+fisco2::GroupsDispatch fisco2_dispatch(bool waits, const RpcConfig& config, Registry& metrics) {
+  const auto table = served<fisco::Groups>(fisco2::methods(waits), "fisco2", fisco2::kRateLimited, config, metrics);
+  return [table](const fisco::Groups& groups, std::string_view method, Params& params, Reply reply) {
+    table->dispatch(groups, method, params,
+                    [omission = fisco2::omission_of(method), reply = std::move(reply)](Outcome outcome) mutable {
+                      if (omission) outcome = std::unexpected(*omission);
+                      else if (!outcome && outcome.error().code == kAccessDenied)
+                        outcome.error().code = fisco2::kDenied;
+                      reply(std::move(outcome));
+                    });
+  };
+}
+
 }  // namespace
 
 Web3Facade web3_facade(const RpcConfig& config, const GroupEndpoint& group, Registry& metrics,
@@ -137,7 +153,7 @@ Web3Facade web3_facade(const RpcConfig& config, const GroupEndpoint& group, Regi
   const JsonRpcRules rules{config.batch_count_max, config.batch_reply_bytes_max, true};
   std::vector<Method<web3::Group>> methods(web3::methods().begin(), web3::methods().end());
   if (development) std::ranges::copy(web3::development_methods(), std::back_inserter(methods));
-  const auto table = served<web3::Group>(methods, kWeb3, config, metrics);
+  const auto table = served<web3::Group>(methods, kWeb3, web3::kLimitExceeded, config, metrics);
   const auto news = std::make_shared<web3::News>(group.node, group.feed);
   const web3::Group context{group.node,
                             node_name(config.client_version, static_cast<bool>(development)),
@@ -159,7 +175,8 @@ NativeFacade native_facade(const RpcConfig& config, const std::vector<GroupEndpo
   const auto directory =
       std::make_shared<fisco::GroupDirectory>(config.receipt_timeout_ms, std::move(neighbours), is_wasm_port);
   for (const GroupEndpoint& group : groups) directory->add(group);
-  const auto table = served(fisco::methods(), "native", config, metrics);
+  // FISCO BCOS uses Ethereum's code for a limit to mean that a group does not exist.
+  const auto table = served(fisco::methods(), "native", static_cast<int>(Code::rate_limited), config, metrics);
   const JsonRpc jsonrpc({.notifications = false},
                         [table, directory](std::string_view method, Params& params, Reply reply) {
                           table->dispatch(*directory->snapshot(), method, params, std::move(reply));
@@ -171,11 +188,24 @@ NativeFacade native_facade(const RpcConfig& config, const std::vector<GroupEndpo
   return {jsonrpc, session, directory};
 }
 
+fisco2::Facade fisco2::facade(const RpcConfig& config, const std::shared_ptr<fisco::GroupDirectory>& groups,
+                              amop::Broker& broker, Registry& metrics, Timer timer, Log log) {
+  const auto over_http = [groups, dispatch = fisco2_dispatch(false, config, metrics)](std::string_view method,
+                                                                                      Params& params, Reply reply) {
+    dispatch(*groups->snapshot(), method, params, std::move(reply));
+  };
+  return {JsonRpc({.notifications = false}, over_http),
+          std::make_shared<const Service>(groups, fisco2_dispatch(true, config, metrics), broker, std::move(timer),
+                                          config.body_bytes_max, std::move(log))};
+}
+
 std::vector<Described> all_methods() {
   std::vector<Described> all = all_described(web3::methods());
   std::ranges::copy(described_each(fisco::methods()), std::back_inserter(all));
   std::ranges::copy(fisco::kSessionMethods, std::back_inserter(all));
   std::ranges::copy(described_each(web3::development_methods()), std::back_inserter(all));
+  for (const auto& method : fisco2::methods(false))
+    if (std::ranges::count(all, method.name, &Described::name) == 0) all.push_back(described(method));
   return all;
 }
 
@@ -212,6 +242,12 @@ The [WASM port](../develop/liquid.md) serves the same methods to clients of Liqu
 A role controls the messages of an SDK's WebSocket connection under these names. They are not JSON-RPC methods.
 
 {}
+## FISCO BCOS 2.x API
+
+Served on the FISCO BCOS port, over the Channel protocol and at the HTTP path `/v2`. See the
+[FISCO BCOS 2.x guide](../develop/fisco-bcos-2.md), which also lists this API's error codes.
+
+{}
 ## Development methods
 
 Served on the Ethereum port, and only by [`hanse dev`](../getting-started.md) with a single node and without `--dir`.
@@ -219,6 +255,7 @@ Served on the Ethereum port, and only by [`hanse dev`](../getting-started.md) wi
 {})";
   return fmt::format(kPage, page_of_errors(), page(all_described(web3::methods())),
                      page(all_described(fisco::methods())), page(fisco::kSessionMethods),
+                     page(all_described<fisco::Groups>(fisco2::methods(false))),
                      page(described_each(web3::development_methods())));
 }
 

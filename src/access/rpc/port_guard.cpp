@@ -6,6 +6,7 @@
 
 #include "access/rpc/answer.hpp"
 #include "codec/json_writer.hpp"
+#include "net/websocket/length_prefix.hpp"
 
 namespace hanse::rpc {
 namespace {
@@ -125,9 +126,14 @@ net::WebSocketReceiver PortGuard::guard_messages(net::WebSocketReceiver receiver
   };
 }
 
-net::UpgradeCheck PortGuard::guard_sessions(auth::Port port, SessionHandler handler) {
-  return [self = shared_from_this(), port, handler = std::move(handler)](const net::HttpRequest& request,
-                                                                         net::UpgradeReply reply) {
+net::UpgradeCheck PortGuard::guard_sessions(auth::Port port, SessionHandler handler,
+                                            std::function<bool()> accepts_frames) {
+  return [self = shared_from_this(), port, handler = std::move(handler), accepts_frames = std::move(accepts_frames)](
+             const net::HttpRequest& request, net::UpgradeReply reply) {
+    if (request.target == net::kLengthPrefixedTarget && !(accepts_frames && accepts_frames())) {
+      reply(std::unexpected(net::HttpResponse{.status = 400, .content_type = "text/plain", .body = "Bad Request\n"}));
+      return;
+    }
     if (!self->gate_) {
       reply(net::WebSocketHandler([handler](const net::WebSocket& socket) { return handler(socket, nullptr); }));
       return;

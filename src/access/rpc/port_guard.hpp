@@ -25,7 +25,8 @@ class PortGuard : public std::enable_shared_from_this<PortGuard> {
   void close();
 
   net::HttpHandler guard(auth::Port port, ClientHandler handler);
-  net::UpgradeCheck guard_sessions(auth::Port port, SessionHandler handler);
+  // Rejects length-prefixed sessions (net/websocket/length_prefix.hpp) unless `accepts_frames` returns true.
+  net::UpgradeCheck guard_sessions(auth::Port port, SessionHandler handler, std::function<bool()> accepts_frames = {});
   // Runs the task on an I/O thread of the server, or drops it if the server has stopped.
   void post(net::Task task, std::chrono::milliseconds delay = {});
 

@@ -8,12 +8,15 @@
 #include "access/port/call_id.hpp"
 #include "access/rpc/facades.hpp"
 #include "access/rpc/fisco/long_request.hpp"
+#include "access/rpc/fisco2/handlers.hpp"
+#include "access/rpc/fisco2/session.hpp"
 #include "access/rpc/monitoring.hpp"
 #include "access/rpc/port_guard.hpp"
 #include "access/rpc/web3/wallet_routes.hpp"
 #include "base/cores.hpp"
 #include "net/rate_limit.hpp"
 #include "net/tls/tls_reload.hpp"
+#include "net/websocket/length_prefix.hpp"
 
 namespace hanse::rpc {
 namespace {
@@ -87,6 +90,24 @@ SessionHandler native_sessions(const NativeFacade& facade, std::size_t body_byte
         return reply({std::move(*refusal), true});
       session->receive(message.bytes,
                        [reply = std::move(reply)](std::string answer) mutable { reply({std::move(answer), true}); });
+    };
+  };
+}
+
+// Adds the API of FISCO BCOS 2.x to the handlers of the native port.
+void add_fisco2(const fisco2::Facade& facade, ClientHandler& requests, SessionHandler& sessions) {
+  requests = [own = jsonrpc_handler(facade.http, facade.service->request_bytes_max), others = std::move(requests)](
+                 net::HttpRequest request, net::HttpReply reply, const auth::ClientPtr& client) {
+    const ClientHandler& handler = request.target == "/v2" || request.target == "/v2/" ? own : others;
+    handler(std::move(request), std::move(reply), client);
+  };
+  sessions = [service = facade.service, others = std::move(sessions)](
+                 const net::WebSocket& socket, const auth::ClientPtr& client) -> net::WebSocketReceiver {
+    if (socket.target() != net::kLengthPrefixedTarget) return others(socket, client);
+    return [session = std::make_unique<fisco2::Session>(service, listener_of(socket, true), socket.peer(), client)](
+               const net::WebSocketMessage& message, net::WebSocketReply reply) {
+      session->receive(message.bytes,
+                       [reply = std::move(reply)](std::string frame) mutable { reply({std::move(frame), true}); });
     };
   };
 }
@@ -262,11 +283,17 @@ Result<std::unique_ptr<Server>> Server::start(RpcConfig config, std::vector<Grou
     parts->own_tls = http.tls;
     const NativeFacade facade = native_facade(config, groups, amop, metrics, log, neighbours, is_wasm);
     parts->directories.push_back(facade.groups);
-    http.upgrade_check =
-        parts->guard->guard_sessions(auth::Port::native, native_sessions(facade, config.body_bytes_max));
+    ClientHandler requests = jsonrpc_handler(facade.http, config.body_bytes_max);
+    SessionHandler sessions = native_sessions(facade, config.body_bytes_max);
+    std::function<bool()> accepts_frames;
+    if (!is_wasm) {
+      const fisco2::Timer timer = std::bind_front(&PortGuard::post, parts->guard);
+      add_fisco2(fisco2::facade(config, facade.groups, amop, metrics, timer, log), requests, sessions);
+      accepts_frames = [directory = facade.groups] { return fisco2::first_group(*directory->snapshot()) != nullptr; };
+    }
+    http.upgrade_check = parts->guard->guard_sessions(auth::Port::native, std::move(sessions), accepts_frames);
     if (!serve(port, is_wasm ? parts->wasm : parts->native,
-               parts->guard->guard(auth::Port::native, jsonrpc_handler(facade.http, config.body_bytes_max)),
-               std::move(http)))
+               parts->guard->guard(auth::Port::native, std::move(requests)), std::move(http)))
       return std::unexpected(error);
   }
   const auto monitored = [&all = *parts] {

@@ -35,6 +35,11 @@ port::GetLogs all_logs_of(BlockNumber number) { return {.first = number, .last =
 
 }  // namespace
 
+std::string EventNews::Subscription::events_in(const BlockLogs& block) const {
+  const std::vector<std::size_t> matches = matching_logs(block, wanted, confinement.get());
+  return matches.empty() ? "" : format.events(id, block, matches);
+}
+
 EventNews::EventNews(port::Caller<port::NodePort> node, port::Caller<port::NodePort> feed,
                      std::shared_ptr<ClientTraffic> traffic)
     : node_(std::move(node)),
@@ -49,6 +54,7 @@ void EventNews::subscribe(Client client, EventRequest request, Answer answer) {
   const auto one = std::make_shared<Subscription>();
   one->client = std::move(client), one->id = std::move(request.id), one->wanted = std::move(request.logs);
   one->blocks_at_once = kBlocksAtOnce;
+  one->format = request.format;
   one->confinement = std::move(request.confinement);
   node_->send(port::GetHead{}, [self = shared_from_this(), one, answer = std::move(answer)](const auto& head) mutable {
     if (!head) return answer(EventStatus::timeout);
@@ -124,7 +130,7 @@ void EventNews::give_up() {
 
 void EventNews::end(const SubscriptionPtr& one, EventStatus status) {
   if (one->ended.exchange(true)) return;
-  if (const auto client = one->client.lock()) apart (*client)(news_message(event_answer(one->id, status)), {});
+  if (const auto client = one->client.lock()) apart (*client)(news_message(one->format.end(one->id, status)), {});
 }
 
 void EventNews::tell(const Listener& client, Subscription& one, const std::string& news,
@@ -156,7 +162,7 @@ void EventNews::tell_all(BlockNumber number, const BlockLogs& block) {
   }
   for (const SubscriptionPtr& one : in_step) {
     if (one->ended || number < one->wanted.first) continue;
-    const std::string news = event_news(one->id, block, one->wanted, one->confinement.get());
+    const std::string news = one->events_in(block);
     const auto client = news.empty() ? nullptr : one->client.lock();
     if (client) tell(*client, *one, news);
     if (number >= one->wanted.last) end(one, EventStatus::finished);
@@ -228,7 +234,7 @@ void EventNews::tell_found(const SubscriptionPtr& one) {
       client->close();
       return self->step_done(one);
     }
-    const std::string news = event_news(one->id, BlockLogs(std::move(*entries)), one->wanted, one->confinement.get());
+    const std::string news = one->events_in(BlockLogs(std::move(*entries)));
     if (news.empty()) return self->step_done(one);
     self->tell(*client, *one, news, [weak = self->weak_from_this(), one] {
       if (const auto self = weak.lock()) self->come_again(one);

@@ -43,6 +43,9 @@ class EventNews : public std::enable_shared_from_this<EventNews> {
     std::atomic<bool> ended = false;
     std::atomic<bool> told = false;                        // of an event
     std::shared_ptr<const auth::Confinement> confinement;  // Null unless the client is a confined reader.
+    EventFormat format;
+
+    std::string events_in(const BlockLogs& block) const;  // Empty if no log matches.
   };
   using SubscriptionPtr = std::shared_ptr<Subscription>;
 

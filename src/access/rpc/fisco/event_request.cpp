@@ -16,7 +16,7 @@ namespace {
 
 using simdjson::dom::element;
 
-constexpr std::size_t kTopicsMax = 4, kIdBytesMax = 128;
+constexpr std::size_t kTopicsMax = 4;
 
 template <class T>
 bool read(const element& object, std::string_view key, T& out) {
@@ -63,17 +63,13 @@ bool read_topics(const element& params, port::GetLogs& logs) {
 }
 
 EventStatus read_params(const element& request, EventRequest& out) {
-  port::GetLogs& logs = out.logs;
-  element params, addresses;
+  element params;
   if (!read(request, "params", params) || !params.is_object()) return EventStatus::invalid_params;
   std::int64_t from = kLatest, to = kLatest;
   for (const auto& [key, number] : {std::pair{"fromBlock", &from}, {"toBlock", &to}})
     if (!read(params, key, *number) && params[key].error() != simdjson::NO_SUCH_FIELD)
       return EventStatus::invalid_params;
-  logs.first = from > 0 ? from : kLatest, logs.last = to > 0 ? to : kEndless;  // as FISCO BCOS takes 0
-  if (logs.first > logs.last) return EventStatus::invalid_range;
-  if (read(params, "addresses", addresses) && !add_any(addresses, out)) return EventStatus::invalid_params;
-  return read_topics(params, logs) ? EventStatus::ok : EventStatus::invalid_params;
+  return read_event_filter(params, from > 0 ? from : kLatest, to > 0 ? to : kEndless, out);  // as FISCO BCOS takes 0
 }
 
 EventRequest parse(std::string_view payload, EventStatus (*read_rest)(const element&, EventRequest&)) {
@@ -82,7 +78,7 @@ EventRequest parse(std::string_view payload, EventStatus (*read_rest)(const elem
   element json;
   std::string_view id, group_id;
   if (parse_document(parser, payload).get(json) != simdjson::SUCCESS || !read(json, "id", id) ||
-      id.size() > kIdBytesMax)
+      id.size() > kEventIdBytesMax)
     return request;
   request.id = id;
   if (!read(json, "group", group_id)) return request;
@@ -92,6 +88,15 @@ EventRequest parse(std::string_view payload, EventStatus (*read_rest)(const elem
 }
 
 }  // namespace
+
+EventStatus read_event_filter(const element& filter, BlockNumber first, BlockNumber last, EventRequest& out) {
+  out.logs.first = first;
+  out.logs.last = last;
+  if (first > last) return EventStatus::invalid_range;
+  element addresses;
+  if (read(filter, "addresses", addresses) && !add_any(addresses, out)) return EventStatus::invalid_params;
+  return read_topics(filter, out.logs) ? EventStatus::ok : EventStatus::invalid_params;
+}
 
 EventRequest parse_subscribe(std::string_view payload) { return parse(payload, read_params); }
 EventRequest parse_unsubscribe(std::string_view payload) {
@@ -114,16 +119,22 @@ BlockLogs::BlockLogs(std::vector<port::GetLogs::Entry> all) : entries(std::move(
     if (entries[i].transaction_index == entries[i - 1].transaction_index) places[i] = places[i - 1] + 1;
 }
 
-std::string event_news(const std::string& id, const BlockLogs& block, const port::GetLogs& wanted,
-                       const auth::Confinement* confinement) {
+std::vector<std::size_t> matching_logs(const BlockLogs& block, const port::GetLogs& wanted,
+                                       const auth::Confinement* confinement) {
+  std::vector<std::size_t> matches;
+  for (std::size_t i = 0; i < block.entries.size(); ++i) {
+    const LogEntry& log = block.entries[i].log;
+    if (port::matches(log, wanted) && (confinement == nullptr || confined::is_visible(*confinement, log)))
+      matches.push_back(i);
+  }
+  return matches;
+}
+
+std::string event_news(const std::string& id, const BlockLogs& block, std::span<const std::size_t> matches) {
   JsonWriter json;
   json.begin_object().key("id").text(id).key("status").number(std::int64_t{0}).key("result").begin_array();
-  bool any = false;
-  for (std::size_t i = 0; i < block.entries.size(); ++i) {
+  for (const std::size_t i : matches) {
     const port::GetLogs::Entry& entry = block.entries[i];
-    if (!port::matches(entry.log, wanted)) continue;
-    if (confinement != nullptr && !confined::is_visible(*confinement, entry.log)) continue;
-    any = true;
     json.begin_object().key("blockNumber").number(entry.block_number).key("address");
     json.text(entry.path.empty() ? to_hex(entry.log.address) : entry.path);
     json.key("data").hex(entry.log.data).key("logIndex").number(std::uint64_t{block.places[i]});
@@ -135,7 +146,7 @@ std::string event_news(const std::string& id, const BlockLogs& block, const port
     for (const Hash& topic : entry.log.topics) json.hex(topic);
     json.end_array().end_object();
   }
-  return any ? json.end_array().end_object().take() : std::string();
+  return json.end_array().end_object().take();
 }
 
 }  // namespace hanse::rpc::fisco

@@ -67,6 +67,13 @@ class Answerer {
 
 }  // namespace
 
+Result<void> subscribe_to_allowed(amop::Broker& amop, amop::Broker::Client& client, const auth::ClientPtr& caller,
+                                  std::vector<std::string> topics) {
+  if (caller) topics = allowed_topics(*caller, std::move(topics));
+  if (!amop.subscribe(client, std::move(topics))) return fail(Code::rate_limited, "this node's message queue is full");
+  return {};
+}
+
 Mailbox::Mailbox(amop::Broker& amop, const std::weak_ptr<const Listener>& owner, auth::ClientPtr caller)
     : caller_(std::move(caller)), amop_(amop), client_(amop.join(listener_of(owner))) {}
 
@@ -80,11 +87,7 @@ Result<void> Mailbox::check_private(std::string_view topic) const {
 }
 
 Result<void> Mailbox::subscribe(const WireMessage& message) {
-  auto topics = TRY(parse_topics(message.payload));
-  if (caller_) topics = allowed_topics(*caller_, std::move(topics));
-  if (!amop_.subscribe(*client_, std::move(topics)))
-    return fail(Code::rate_limited, "this node's message queue is full");
-  return {};
+  return subscribe_to_allowed(amop_, *client_, caller_, TRY(parse_topics(message.payload)));
 }
 
 Result<void> Mailbox::broadcast(const WireMessage& message) {

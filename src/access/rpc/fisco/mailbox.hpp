@@ -36,6 +36,10 @@ inline constexpr Described kAmopPrivate{"amop_private",
                                         kNever,
                                         "0.1"};
 
+// Replaces the client's topics with those of `topics` that `caller` may read. Errors: rate_limited.
+Result<void> subscribe_to_allowed(amop::Broker& amop, amop::Broker::Client& client, const auth::ClientPtr& caller,
+                                  std::vector<std::string> topics);
+
 class Mailbox {
  public:
   Mailbox(amop::Broker& amop, const std::weak_ptr<const Listener>& owner, auth::ClientPtr caller);

@@ -69,6 +69,22 @@ GroupDirectory::Snapshot GroupDirectory::follow(std::weak_ptr<const Listener> li
   return groups_;
 }
 
+void subscribe_to_events(const Groups& groups, const auth::ClientPtr& client, EventNews::Client listener,
+                         EventRequest request, std::string_view text, EventNews::Answer answer) {
+  const Group* group = groups.find(request.group_id);
+  if (!request.paths.empty() && group && !group->is_wasm_port) request.status = EventStatus::invalid_params;
+  if (request.status != EventStatus::ok) return answer(request.status);
+  if (!check_message(client, {kSubscribeEvents.name, kSubscribeEvents.access, request.group_id}, 0, text))
+    request.status = EventStatus::not_permitted;
+  else if (!group) request.status = EventStatus::group_not_exist;
+  if (request.status != EventStatus::ok) return answer(request.status);
+  for (const std::string& path : request.paths)
+    request.logs.addresses.push_back(contract_address_of_path(group->suite, path));
+  if (client && client->is_confined())
+    request.confinement = client->principal().confinement(group->suite, request.group_id);
+  group->events->subscribe(std::move(listener), std::move(request), std::move(answer));
+}
+
 // A handshake whose answer is being gathered, group by group.
 struct Session::Greeting {
   std::string sequence;
@@ -179,19 +195,8 @@ void Session::subscribe(const WireMessage& message, MessageReply reply) {
                  reply = std::move(reply)](EventStatus status) mutable {
     reply(encode_answer(head, WireType::event_subscribe, event_answer(id, status)));
   };
-  const GroupDirectory::Snapshot present = served_->groups->snapshot();
-  const Group* group = present->find(request.group_id);
-  if (!request.paths.empty() && group && !group->is_wasm_port) request.status = EventStatus::invalid_params;
-  if (request.status != EventStatus::ok) return answer(request.status);
-  if (!check_message(client_, {kSubscribeEvents.name, kSubscribeEvents.access, request.group_id}, 0, message.payload))
-    request.status = EventStatus::not_permitted;
-  else if (!group) request.status = EventStatus::group_not_exist;
-  if (request.status != EventStatus::ok) return answer(request.status);
-  for (const std::string& path : request.paths)
-    request.logs.addresses.push_back(contract_address_of_path(group->suite, path));
-  if (client_ && client_->is_confined())
-    request.confinement = client_->principal().confinement(group->suite, request.group_id);
-  group->events->subscribe(listener_, std::move(request), std::move(answer));
+  subscribe_to_events(*served_->groups->snapshot(), client_, listener_, std::move(request), message.payload,
+                      std::move(answer));
 }
 
 void Session::unsubscribe(const WireMessage& message, MessageReply reply) {

@@ -58,6 +58,10 @@ class GroupDirectory {
   std::vector<Follower> followers_;
 };
 
+// Checks a subscription against the access policy, and starts it. `text` is the request, for the audit log.
+void subscribe_to_events(const Groups& groups, const auth::ClientPtr& client, EventNews::Client listener,
+                         EventRequest request, std::string_view text, EventNews::Answer answer);
+
 // What the sessions of a port share.
 struct Served {
   JsonRpc jsonrpc;

@@ -5,6 +5,7 @@
 #include "access/rpc/confined/visibility.hpp"
 #include "base/hex.hpp"
 #include "protocol/checksum_address.hpp"
+#include "protocol/transactions/fisco2_transaction.hpp"
 #include "protocol/transactions/tars_native.hpp"
 #include "protocol/transactions/web3_transaction.hpp"
 
@@ -21,7 +22,18 @@ struct WireText {
   Bytes signature, extension;
 };
 
+WireText fisco2_text(const Transaction& tx) {
+  return {.version = 0,
+          .chain_id = tx.chain_text,
+          .group_id = tx.group_text,
+          .nonce = tx.nonce_text,
+          .to = tx.to ? to_hex0x(*tx.to) : "",
+          .block_limit = tx.block_limit,
+          .signature = decode_fisco2_fields(tx.encoded).value_or(Fisco2Fields()).signature};
+}
+
 WireText native_text(const Transaction& tx) {
+  if (is_fisco2(tx)) return fisco2_text(tx);
   WireText text;
   const auto wire = tars::decode<native::Transaction>(tx.encoded);
   if (!wire) return text;           // it was decoded when it was admitted
@@ -110,6 +122,7 @@ void write_transaction(JsonWriter& json, const Transaction& tx, const GroupNames
   json.key("importTime").number(text.import_time > 0 ? text.import_time : block_time_ms);
   json.key("chainID").text(text.chain_id).key("groupID").text(text.group_id);
   json.key("abi").text(text.abi).key("signature").hex(text.signature).key("extraData").text(text.extra_data);
+  if (is_fisco2(tx)) json.key("value").quantity(tx.value);
   if (text.version >= 1) {
     json.key("value").text(text.value).key("gasPrice").text(text.gas_price).key("gasLimit").number(text.gas_limit);
     json.key("maxFeePerGas").text(text.max_fee).key("maxPriorityFeePerGas").text(text.max_priority_fee);

@@ -1,0 +1,212 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+#include "access/rpc/fisco2/session.hpp"
+
+#include <simdjson.h>
+
+#include "access/rpc/checked_call.hpp"
+#include "access/rpc/fisco/amop_payload.hpp"
+#include "access/rpc/fisco2/events.hpp"
+#include "access/rpc/fisco2/handlers.hpp"
+#include "access/rpc/fisco2/shapes.hpp"
+#include "codec/json_document.hpp"
+#include "protocol/fisco2_id.hpp"
+
+namespace hanse::rpc::fisco2 {
+namespace {
+
+constexpr std::int64_t kProtocolVersion = 3;
+constexpr std::string_view kBlockTopic = "_block_notify_";
+
+// The Java SDK has two races with a fast node. It registers the callbacks of its first two requests only after sending
+// them, so their responses wait. And it matches frames by ID alone, on several threads, so it can mistake a receipt for
+// the response that precedes it. That can happen only once per request, so the receipt is repeated. Other clients must
+// not get the repeat: it blocks the Go SDK's reader.
+constexpr std::chrono::milliseconds kJavaDelay{20};
+
+// Returns a listener for a feed of the 3.x API, which converts its messages to frames and drops those that have none.
+std::shared_ptr<const Listener> converting(const Listener& client,
+                                           const std::function<std::string(const fisco::WireMessage&)>& convert) {
+  const auto through = [&](const auto& tell) {
+    return [tell, convert](const std::string& bytes, std::move_only_function<void()> gone) {
+      const auto message = fisco::decode_wire(bytes);
+      std::string frame = message ? convert(*message) : "";
+      if (!frame.empty()) tell(std::move(frame), std::move(gone));
+    };
+  };
+  return std::make_shared<const Listener>(through(client.tell), client.close, through(client.tell_apart));
+}
+
+std::string event_frame(const fisco::WireMessage& message) {
+  return encode(Frame{.type = FrameType::events, .body = message.payload});
+}
+
+std::string block_frame(const std::string& group_id, const fisco::WireMessage& message) {
+  simdjson::dom::parser parser;
+  std::int64_t number = 0;
+  if (message.type != fisco::WireType::block_news ||
+      parse_document(parser, message.payload)["blockNumber"].get(number) != simdjson::SUCCESS)
+    return "";
+  const std::string topic = fmt::format("{}{}", kBlockTopic, group_id);
+  const std::string json = fmt::format(R"({{"groupID":{},"blockNumber":{}}})", group_id, number);
+  return encode(Frame{.type = FrameType::block_number, .body = encode(TopicBody{topic, json})});
+}
+
+// Returns nothing unless the client sends a transaction to a group that it may see.
+std::optional<Hash> hash_of_submission(const Groups& groups, std::string_view method, Params& params) {
+  if (method != kSendMethod) return std::nullopt;
+  const Group* group = groups.find(std::to_string(params.integer(0, "group")));
+  Bytes bytes = params.bytes(1, "transaction");
+  if (!params.ok() || group == nullptr || (params.client() && !params.client()->sees_group(group->group_id)))
+    return std::nullopt;
+  auto parsed = parse_transaction(group->suite, {TransactionKind::native, std::move(bytes)});
+  if (!parsed) return Hash();
+  put_hashes(group->suite, {&*parsed, 1});
+  return parsed->tx.hash;
+}
+
+}  // namespace
+
+Session::Session(std::shared_ptr<const Service> service, Listener listener, std::string peer, auth::ClientPtr client)
+    : service_(std::move(service)),
+      listener_(std::make_shared<const Listener>(std::move(listener))),
+      event_listener_(converting(*listener_, event_frame)),
+      client_(std::move(client)),
+      peer_(std::move(peer)),
+      topics_(service_->broker, listener_, client_) {}
+
+void Session::receive(std::string_view bytes, MessageReply reply) {
+  const auto frame = decode_frame(bytes);
+  const Result<void> handled = frame ? handle(*frame, std::move(reply)) : pass(frame);
+  if (handled) return;
+  service_->log.warn("closed the session with {}: {}", peer_, handled.error().text);
+  listener_->close();
+}
+
+Result<void> Session::handle(const Frame& frame, MessageReply reply) {
+  switch (frame.type) {
+    case FrameType::handshake:
+      return shake_hands(frame, delayed(std::move(reply)));
+    case FrameType::topics:
+      return set_topics(frame.body);
+    case FrameType::event_subscribe:
+    case FrameType::event_unsubscribe:
+      return change_subscription(frame, std::move(reply));
+    case FrameType::amop_request:
+    case FrameType::amop_broadcast:
+      return topics_.publish(frame, std::move(reply));
+    case FrameType::amop_response:
+      topics_.respond(frame);
+      break;
+    case FrameType::heartbeat:
+      reply(encode(Frame{frame.type, frame.id, 0, R"({"heartBeat":1})"}));
+      break;
+    case FrameType::rpc:
+      call(frame, has_shaken_hands_ ? std::move(reply) : delayed(std::move(reply)));
+      break;
+    default:
+      break;
+  }
+  return {};
+}
+
+MessageReply Session::delayed(MessageReply reply) const {
+  return [service = service_, reply = std::move(reply)](std::string frame) mutable {
+    service->timer([frame = std::move(frame), reply = std::move(reply)]() mutable { reply(std::move(frame)); },
+                   kJavaDelay);
+  };
+}
+
+Result<void> Session::shake_hands(const Frame& frame, MessageReply reply) {
+  simdjson::dom::parser parser;
+  auto request = parse_document(parser, frame.body);
+  std::int64_t lowest = 0;
+  std::int64_t highest = 0;
+  if (request["minimumSupport"].get(lowest) != simdjson::SUCCESS || lowest > kProtocolVersion ||
+      request["maximumSupport"].get(highest) != simdjson::SUCCESS || highest < kProtocolVersion)
+    return fail(Code::not_supported, "the client does not support version 3 of the Channel protocol; upgrade its SDK");
+  TRY(check_message(client_, {fisco::kHandshake.name, fisco::kHandshake.access}));
+  std::string_view client_type;
+  is_java_ = request["clientType"].get(client_type) == simdjson::SUCCESS && client_type == "java-sdk";
+  has_shaken_hands_ = true;
+  const std::string response =
+      fmt::format(R"({{"protocol":{},"nodeVersion":"{}"}})", kProtocolVersion, kReportedVersion);
+  reply(encode(Frame{frame.type, frame.id, 0, response}));
+  return {};
+}
+
+// A transaction gets two frames: its hash at once, and then its receipt. The last frame goes through `reply`, so that
+// the request counts against the connection's limits until then.
+void Session::call(const Frame& frame, MessageReply reply) {
+  const std::string id(frame.id);
+  const auto last_frame = std::make_shared<MessageReply>(std::move(reply));  // One of the two callbacks uses it.
+  const auto is_submission = std::make_shared<bool>(false);
+  const auto dispatch = [&](std::string_view method, Params& params, Reply respond) {
+    if (frame.body.size() > service_->request_bytes_max) {
+      respond(refuse(kInvalidRequest, fmt::format("request too large: {} bytes (limit {})", frame.body.size(),
+                                                  service_->request_bytes_max)));
+      return;
+    }
+    const auto groups = service_->groups->snapshot();
+    if (const auto hash = hash_of_submission(*groups, method, params)) {
+      *is_submission = true;
+      respond(JsonWriter().hex(*hash).take());
+      respond = [id, hash = *hash, last_frame, service = service_,
+                 repeats_to = is_java_ ? listener_->tell : nullptr](const Outcome& outcome) {
+        const std::string receipt = outcome ? *outcome : failure_receipt(hash, outcome.error());
+        std::string push = encode(Frame{FrameType::receipt, id, 0, receipt});
+        if (repeats_to) service->timer([repeats_to, push] { repeats_to(push, {}); }, kJavaDelay);
+        (*last_frame)(std::move(push));
+      };
+    }
+    service_->dispatch(*groups, method, params, std::move(respond));
+  };
+  auto send = [id, last_frame, is_submission, tell = listener_->tell](const std::string& body) {
+    std::string response = encode(Frame{FrameType::rpc, id, 0, body});
+    if (*is_submission) tell(std::move(response), {});
+    else (*last_frame)(std::move(response));
+  };
+  JsonRpc({.notifications = false}, dispatch).handle(frame.body, std::move(send), client_);
+}
+
+// The list replaces the client's earlier one. Block numbers are requested as topics too.
+Result<void> Session::set_topics(std::string_view json) {
+  std::vector<std::string> topics = TRY(fisco::parse_topics(fmt::format(R"({{"topics":{}}})", json)));
+  const auto groups = service_->groups->snapshot();
+  auto earlier = std::exchange(block_listeners_, {});
+  for (const std::string& topic : topics) {
+    if (const auto is_public = check_public_topic(topic); !is_public) {
+      service_->log.warn("ignored a subscription of {}: {}", peer_, is_public.error().text);
+      break;
+    }
+  }
+  for (const Group& group : groups->groups) {
+    const std::string& id = group.group_id;
+    if (!fisco2_number_of(id) || std::erase(topics, fmt::format("{}{}", kBlockTopic, id)) == 0) continue;
+    if (client_ && (!has_shaken_hands_ || !client_->sees_group(id))) continue;
+    block_listeners_.insert(earlier.extract(id));
+    const auto [listener, is_new] =
+        block_listeners_.try_emplace(id, converting(*listener_, std::bind_front(block_frame, id)));
+    if (is_new) group.news->join_later(listener->second);
+  }
+  std::erase_if(topics, [](const std::string& topic) { return topic.starts_with(kBlockTopic); });
+  return topics_.subscribe(std::move(topics));
+}
+
+Result<void> Session::change_subscription(const Frame& frame, MessageReply reply) {
+  const std::string_view json = TRY(decode_topic_body(frame.body)).data;
+  fisco::EventRequest request = parse_event_request(json);
+  auto respond = [type = frame.type, id = std::string(frame.id), filter = request.id,
+                  reply = std::move(reply)](fisco::EventStatus status) mutable {
+    reply(encode(Frame{type, id, 0, encode(TopicBody{"", event_response(filter, status)})}));
+  };
+  const auto groups = service_->groups->snapshot();
+  if (frame.type == FrameType::event_subscribe)
+    fisco::subscribe_to_events(*groups, client_, event_listener_, std::move(request), json, std::move(respond));
+  else if (const Group* group = groups->find(request.group_id))
+    respond(group->events->unsubscribe(event_listener_, request.id));
+  else respond(fisco::EventStatus::not_subscribed);
+  return {};
+}
+
+}  // namespace hanse::rpc::fisco2
