@@ -125,7 +125,9 @@ Result<Outcome> Evm::settle(bridge_vm* vm, std::int32_t status) {
     return fail(Code::internal, "the EVM failed: {}", std::string_view(result.text, result.text_size));
   Outcome outcome = outcome_of(result);
   if (depth_ > 0) return outcome;
-  if (outcome.ending == Ending::success) outcome.text = std::move(remark_);
+  // Solidity passes revert data on, so the remark of an inner call can explain why the whole run reverted.
+  const bool is_explained = !remark_.empty() && outcome.ending == Ending::reverted && outcome.output == native_output_;
+  if (outcome.ending == Ending::success || is_explained) outcome.text = std::move(remark_);
   if (outcome.ending == Ending::reverted && refusal_ != 0) outcome.reason = Reason::refused, outcome.refusal = refusal_;
   return outcome;
 }
@@ -167,7 +169,11 @@ Result<Outcome> Evm::transact(const Message& message) {
                      .skips_base_fee = message.skips_base_fee,
                      .is_scale = !message.path.empty()};
   bridge_vm* vm = push();
-  return settle(vm, bridge_transact(vm, &tx));
+  auto outcome = settle(vm, bridge_transact(vm, &tx));
+  // A contract that succeeds has handled the failure that an inner call's remark describes.
+  const bool has_remark = outcome && outcome->ending == Ending::success && !outcome->text.empty();
+  if (has_remark && (!message.to || route_of(*message.to) != Route::native)) outcome->text.clear();
+  return outcome;
 }
 
 Result<Outcome> Evm::call(const Callee& callee) {
