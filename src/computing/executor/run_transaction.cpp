@@ -8,6 +8,7 @@
 #include "codec/abi.hpp"
 #include "computing/executor/code_caches.hpp"
 #include "computing/executor/path_message.hpp"
+#include "computing/fisco2/rules.hpp"
 #include "computing/liquid/requests.hpp"
 #include "computing/precompiled/permissions/sender_rules.hpp"
 #include "computing/precompiled/precompiled.hpp"
@@ -68,6 +69,7 @@ vm::BlockInfo native_block(const BlockContext& context) {
   block.prevrandao = {};
   block.beneficiary = {};
   block.codeless_hash_is_zero = true;
+  if (config.features.has(Feature::fisco2_rules)) block.chain_id = 0;  // This also selects 2.x's SELFDESTRUCT.
   return block;
 }
 
@@ -77,6 +79,7 @@ vm::BlockInfo block_info(const BlockContext& context) {
 
 vm::Contracts contracts_of(const GroupConfig& config) {
   vm::Contracts contracts = precompiled::contracts(config);
+  if (config.features.has(Feature::fisco2_rules)) precompiled::fisco2::install(config, contracts);
   contracts.wasm = [&config](const vm::WasmRequest& request, vm::Evm& evm) {
     return liquid::handle_request(config, request, evm);
   };
@@ -194,6 +197,8 @@ void put_instead(const GroupConfig& config, const port::BlockOverride& instead, 
 void refuse_unread(vm::Evm& evm, const GroupConfig& config, const vm::Message& message, vm::Outcome& outcome) {
   const bool may_be_unread = outcome.ending == vm::Ending::success && message.to && !message.input.empty();
   if (!may_be_unread || !config.features.has(Feature::call_address_error)) return;
+  // These groups reject such a call before it runs, because a contract may remove its own code.
+  if (config.features.has(Feature::fisco2_rules)) return;
   const auto* called = evm.route_of(*message.to) == vm::Route::evm ? evm.journal().peek_account(*message.to) : nullptr;
   if (called == nullptr || called->is_precompile || !called->code_hash.is_zero()) return;
   CHECK(evm.journal().transfer(*message.to, message.from, message.value) ==
@@ -243,7 +248,10 @@ std::int32_t status_of(const vm::Evm& evm, const std::optional<Address>& to, con
 
 std::string message_of(const vm::Outcome& outcome) {
   if (outcome.ending != vm::Ending::reverted) return outcome.text;
-  const auto why = abi::error_text(outcome.output);
+  auto why = abi::error_text(outcome.output);
+  // A built-in contract that reverts with a code explains it in a remark.
+  if (!why && outcome.reason == vm::Reason::none && !outcome.text.empty()) why = outcome.text;
+  if (!why && outcome.reason == vm::Reason::refused) why = status_name(outcome.refusal);
   return why ? fmt::format("reverted: {}", *why) : "reverted";
 }
 
