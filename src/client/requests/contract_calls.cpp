@@ -113,6 +113,7 @@ constexpr std::pair<std::int64_t, std::string_view> kReturnCodes[] = {
     {-51103, "node is not a member"},
     {-51104, "node must be an observer before it becomes a sealer"},
     {-51202, "invalid address or version"},
+    {-51300, "unknown setting or invalid value"},
     {-51400, "invalid user name"},
     {-51401, "invalid amount"},
     {-51402, "user does not exist"},
