@@ -8,6 +8,7 @@
 
 #include "computing/fisco2/objects.hpp"
 #include "computing/fisco2/writers.hpp"
+#include "computing/precompiled/permissions/permission_gate.hpp"
 #include "protocol/status.hpp"
 
 namespace hanse::precompiled::fisco2 {
@@ -155,7 +156,12 @@ void install(const GroupConfig& config, vm::Contracts& contracts) {
     if (target == nullptr) return next(callee, evm);
     const auto called = called_selector(callee);
     const bool is_shared = called && target->shared.contains(*called) && route(callee.to) == vm::Route::native;
-    return is_shared ? next(callee, evm) : run_target(*target, callee, evm, config);
+    if (is_shared) return next(callee, evm);
+    vm::Answer result = run_target(*target, callee, evm, config);
+    // Clients see only the revert data of a read-only call. No receipt hashes it, and no contract reads it.
+    if (result.status == vm::Answered::reverted && callee.depth == 0 && evm.is_question())
+      result.output = error_output(config.suite, result.remark);
+    return result;
   };
   contracts.route = [&config, next = std::move(contracts.route)](const Address& address) {
     return find_target(config, address) != nullptr ? vm::Route::native : next(address);

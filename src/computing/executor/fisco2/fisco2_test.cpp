@@ -129,7 +129,10 @@ TEST_P(Fisco2Solidity, AFailureIsACodeThatOnlyTheMessageExplains) {
   EXPECT_EQ(receipt.message, "reverted: the table has no field colour (-50008)");
   const Receipt left_out = send(built_in(0x1008), encode_call("listOperators()", {}));
   EXPECT_EQ(left_out.status, number_of(TransactionStatus::precompiled_error));
+  EXPECT_EQ(left_out.output, int_result(-50190));
   EXPECT_TRUE(left_out.message.contains("hanse committee"));
+  const CallResult queried = query(built_in(0x1008), encode_call("listOperators()", {}));
+  EXPECT_TRUE(abi::error_text(queried.output).value().contains("hanse committee"));
 }
 
 TEST_P(Fisco2Solidity, AStaticCallChangesObjectsButNoRows) {
