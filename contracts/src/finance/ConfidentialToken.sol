@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
+// long: all operations change the same private buckets, and an auditor checks conservation by reading them together.
 pragma solidity ^0.8.27;
 
 import {LowLevelCall} from "@openzeppelin/contracts/utils/LowLevelCall.sol";

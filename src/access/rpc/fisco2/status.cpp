@@ -96,7 +96,8 @@ void get_system_config(const Group& group, Params& params, Reply reply) {
     return;
   }
   from_info(group, std::move(reply), [key](const Info& info) -> Outcome {
-    const auto setting = setting_of(info.config, key);
+    // The names of the rPBFT settings have a prefix here.
+    const auto setting = setting_of(info.config, key.starts_with("rpbft_epoch_") ? "feature_" + key : key);
     if (!setting) return refuse(kUnknownSetting, fmt::format("unknown system configuration key {:.100}", key));
     return JsonWriter().text(setting->value).take();
   });
