@@ -60,7 +60,7 @@ def changed_files(root: pathlib.Path) -> set[str]:
     """Returns the files that differ from the last release, or that one of the latest commits has changed.
 
     The second set matters when a release has just been recorded: the record must not exempt what lands with it."""
-    releases = {path.parent.name for path in root.glob("tests/released/*/*.tar.xz")}
+    releases = {path.read_text().strip() for path in root.glob("tests/released/*/commit")}
     distances = {name: int(git_output(root, "rev-list", "--count", f"{name}..HEAD")) for name in releases
                  if git(root, "merge-base", "--is-ancestor", name, "HEAD").returncode == 0}
     if not distances:

@@ -70,7 +70,7 @@ await accept('committee', { funded: false, args: ['--open'] }, async chain => {
   await chain.agree();
 });
 
-await chainScenario('committee of a stored chain', () => openStored(join(root, 'tests/released/44a8218/chain.tar.xz')), async stored => {
+await chainScenario('committee of a stored chain', () => openStored(join(root, 'tests/released/0.1.0/chain.tar.xz')), async stored => {
   await startInStep(stored);
   const releasedWording = 'the next one of this group is 2'; // These groups lack feature_messages_v2.
   for (const group of (await rpc(stored.native(0), 'getGroupList')).groupList) found(stored, group, releasedWording);

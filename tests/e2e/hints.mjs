@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
 // Nodes verify gossip in batches with both suites, in a chain with released nodes that know no signature hints.
-//   --release 1303555   the version of nodes 2 and 3
+//   --release 0.1.1   the version of nodes 2 and 3
 import { execFileSync } from 'node:child_process';
 import { join } from 'node:path';
 import { openStored } from '../released/stored_chain.mjs';
@@ -15,7 +15,7 @@ if (JSON.parse(execFileSync(hanse, ['bench', 'crypto', '--seconds', '0.1', '-o',
   await skipScript('this CPU has no SIMD engine');
 
 const recorded = join(root, 'tests/released');
-const [commit, release] = execFileSync(join(recorded, 'build'), [option('release', '1303555')], { encoding: 'utf8' }).trim().split(' ');
+const [version, release] = execFileSync(join(recorded, 'build'), [option('release', '0.1.1')], { encoding: 'utf8' }).trim().split(' ');
 const [rounds, batchSize] = [2, 200];
 let senderCount = 0;
 
@@ -41,7 +41,7 @@ async function countersOf(chain, node, group) {
   return { dropped: value('dropped_messages'), accepted: value('signature_hints', ',result="accepted"'), wrong: value('signature_hints', ',result="wrong"') };
 }
 
-await chainScenario(`hints in a chain with ${commit}`, () => openStored(join(recorded, commit, 'chain.tar.xz')), async chain => {
+await chainScenario(`hints in a chain with ${version}`, () => openStored(join(recorded, version, 'chain.tar.xz')), async chain => {
   const programs = [hanse, hanse, release, release];
   const children = programs.map((program, node) => chain.startNode(node, program));
   for (const [group, isSm] of [['group0', false], ['group1', true]]) {

@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
 // A node whose state trie exceeds its cache is killed in the middle of a checkpoint, and recovers.
-//   --release 1303555   also check that this release rejects a partial checkpoint, and opens a completed one
+//   --release 0.1.1   also check that this release rejects a partial checkpoint, and opens a completed one
 import assert from 'node:assert/strict';
 import { execFileSync, spawnSync } from 'node:child_process';
 import { once } from 'node:events';

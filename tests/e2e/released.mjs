@@ -5,7 +5,7 @@
 // asked everything again, goes on, and is fetched anew by a node that lost its disk, which runs all of its blocks again.
 // Then nodes of that release and of this build share one chain, for which the release is built.
 //   --stored or --neighbours     one of the two
-//   --release 1303555            share a chain with this release only, and build no other
+//   --release 0.1.1              share a chain with this release only, and build no other
 //   --archives tools,fabric      check only the stored archives with these names, one at a time
 //   --unused FILE                with --archives: write the corrections that were not needed to this file
 //   --jobs 3                     with --stored: how many archives to check at a time
@@ -29,7 +29,9 @@ import { scenario, skip } from './harness/runner.mjs';
 
 const kJobs = 3;
 const recorded = join(root, 'tests/released'), shared = join(process.env.HANSE_SHARED ?? join(root, '../shared'), 'data/released');
-const releasesIn = folder => (existsSync(folder) ? readdirSync(folder) : []).filter(name => /^[0-9a-f]{7,}$/.test(name));
+// The directories in `recorded` are named by version. Those in `shared` may be named by commit.
+const kReleaseName = /^(\d+\.\d+\.\d+(-rc\d+)?|[0-9a-f]{7,})$/;
+const releasesIn = folder => (existsSync(folder) ? readdirSync(folder) : []).filter(name => kReleaseName.test(name));
 const foldersIn = folder => releasesIn(folder).map(name => join(folder, name));
 const releases = releasesIn(recorded);
 const recordedSurface = release => readFileSync(join(recorded, release, 'surface.txt'), 'utf8').trim().split('\n');
@@ -158,11 +160,11 @@ async function stored() {
 
 async function inOneChain() {
   const release = option('release', '');
-  const folders = foldersIn(recorded).filter(folder => !release || release.startsWith(basename(folder)));
+  const folders = foldersIn(recorded).filter(folder => !release || release === basename(folder));
   assert(folders.length > 0, `${recorded} has no release ${release}`);
   for (const folder of folders) {
-    const [commit, program] = execFileSync(join(recorded, 'build'), [basename(folder)], { encoding: 'utf8', stdio: ['ignore', 'pipe', 'inherit'] }).trim().split(' ');
-    await inChain(`${commit} and this build in one chain`, join(recorded, chainReleaseOf(commit), 'chain.tar.xz'), chain => neighbours(chain, program));
+    const [version, program] = execFileSync(join(recorded, 'build'), [basename(folder)], { encoding: 'utf8', stdio: ['ignore', 'pipe', 'inherit'] }).trim().split(' ');
+    await inChain(`${version} and this build in one chain`, join(recorded, chainReleaseOf(version), 'chain.tar.xz'), chain => neighbours(chain, program));
   }
 }
 

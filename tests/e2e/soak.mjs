@@ -3,7 +3,7 @@
 // Copyright the Hanse authors
 // Four organisations on separate hosts upgrade, enable access control and add a standby, and then run under load and random
 // faults. Needs root for the network namespaces.
-//   --from 88210de   the commit or the binary that creates the network; `none` uses this build and skips the upgrade
+//   --from 0.2.0   the commit or the binary that creates the network; `none` uses this build and skips the upgrade
 //   --minutes 60     the duration of the random faults
 //   --batch 20       the number of token transfers that are sent together
 //   --seed 1         fixes the choices, but not the timing
@@ -99,7 +99,7 @@ async function soak(network, firstProgram) {
   checkResources(samples);
 }
 
-const firstProgram = findFirstProgram(option('from', '88210de')); // A build needs the machine's own network.
+const firstProgram = findFirstProgram(option('from', '0.2.0')); // A build needs the machine's own network.
 const problem = await enterNamespaces({ networkOnly: true });
 if (problem) await skipScript(problem);
 await requireStrace();

@@ -3,7 +3,7 @@
 // Copyright the Hanse authors
 // A returning standby is sent what it has missed, however large the ledger is, and has the files that a takeover needs.
 // --ledger-mb 2000   --missed-mb 40   The sizes of the transactions that are sent before, and during, each absence.
-// --release 88210de                   Instead, upgrades a pair of that release one process at a time, under load.
+// --release 0.2.0                     Instead, upgrades a pair of that release one process at a time, under load.
 import { execFileSync } from 'node:child_process';
 import { randomBytes } from 'node:crypto';
 import { readFileSync, writeFileSync } from 'node:fs';

@@ -9,13 +9,13 @@ export const workspaceNames = ['tools', 'operations', 'safeguards', 'tikv', 'dep
 export const archiveNames = ['chain', 'groups', 'sites', 'access', ...workspaceNames];
 
 // A release that omits its chain uses this earlier release's chain for its surface and to run alongside the current build.
-const kBorrowedChains = { '7fb3ef4': '5a6b911', '4796001': '5a6b911' };
+const kBorrowedChains = { '0.3.0': '0.3.0-rc1', '0.3.1': '0.3.0-rc1' };
 export const chainReleaseOf = release => kBorrowedChains[release] ?? release;
 
 // Returns whether omitted.txt excuses an archive, or with the name `surface` the file surface.txt.
 export function isOmitted(release, name) {
   const lines = readFileSync(new URL('omitted.txt', import.meta.url), 'utf8').split('\n').map(line => line.split(' | '));
-  return lines.some(([commit, names]) => commit === release && names.split(' ').includes(name));
+  return lines.some(([version, names]) => version === release && names.split(' ').includes(name));
 }
 
 export const requiredArchives = release => archiveNames.filter(name => !isOmitted(release, name));

@@ -1,18 +1,19 @@
 #!/usr/bin/env node
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// record.mjs COMMIT: builds that commit, lets it store a chain of many kinds of blocks, and writes chain, answers and surface
-// to tests/released/COMMIT, where `system/released` finds them. README.md says when.
+// record.mjs VERSION: builds that release, lets it store a chain of many kinds of blocks, and writes chain, answers and surface
+// to tests/released/VERSION, where `system/released` finds them. README.md says when.
 //   --archives tools,fabric     record only these archives
 import { execFileSync } from 'node:child_process';
-import { cpSync, existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { cpSync, existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { chainReleaseOf, isOmitted, parseArchiveNames, requiredArchives, workspaceNames } from './archives.mjs';
 import { inSandbox } from './workspaces/sandbox.mjs';
 
 const here = fileURLToPath(new URL('.', import.meta.url));
-const [commit, program] = execFileSync(join(here, 'build'), process.argv.slice(2, 3), { encoding: 'utf8', stdio: ['ignore', 'pipe', 'inherit'] }).trim().split(' ');
+const [version, program] = execFileSync(join(here, 'build'), process.argv.slice(2, 3), { encoding: 'utf8', stdio: ['ignore', 'pipe', 'inherit'] }).trim().split(' ');
+if (!existsSync(join(here, version, 'commit'))) throw new Error('first write the commit to tests/released/VERSION/commit');
 process.env.HANSE = program;              // read by chain.mjs
 const { Chain, option, root, rpc } = await import('../e2e/harness/chain.mjs');
 const { ask, askOne, common } = await import('./answers.mjs');
@@ -23,7 +24,7 @@ const { openStored, pack, startInStep } = await import('./stored_chain.mjs');
 const { tell } = await import('./story.mjs');
 const { surfaceOf } = await import('./surface.mjs');
 
-const folder = join(here, commit), archive = join(here, chainReleaseOf(commit), 'chain.tar.xz');
+const folder = join(here, version), archive = join(here, chainReleaseOf(version), 'chain.tar.xz');
 const kStateful = /Filter|eth_(un)?subscribe|[sS]end(Raw)?Transaction|rpc\.discover/;   // held by the tests of their clients
 
 async function inCopy(use) {
@@ -88,7 +89,7 @@ function recordSurface() {
     const all = [...(await rpc(chain.web3(0), 'rpc.discover')).methods, ...(await rpc(chain.native(0), 'rpc.discover')).methods].map(({ name }) => name);
     const left = all.filter(name => !kStateful.test(name) && !questions.some(([method]) => method === name));
     if (left.length) throw new Error(`questions.mjs asks nothing of ${left.join(', ')}`);
-    if (!isOmitted(commit, 'surface')) writeFileSync(join(folder, 'surface.txt'), (await surfaceOf(chain)).join('\n') + '\n');
+    if (!isOmitted(version, 'surface')) writeFileSync(join(folder, 'surface.txt'), (await surfaceOf(chain)).join('\n') + '\n');
     return { questions, answers };
   });
 }
@@ -108,7 +109,7 @@ async function recordAnswers() {
 
 async function record(name) {
   const file = join(folder, `${name}.tar.xz`);
-  if (isOmitted(commit, name)) throw new Error(`omitted.txt lists ${name} for ${commit}`);
+  if (isOmitted(version, name)) throw new Error(`omitted.txt lists ${name} for ${version}`);
   if (name === 'chain') {
     await recordChain();
     await recordAnswers();
@@ -120,6 +121,5 @@ async function record(name) {
 }
 
 provideCompanions();
-mkdirSync(folder, { recursive: true });
-for (const name of parseArchiveNames(option('archives', requiredArchives(commit).join()))) await record(name);
-if (isOmitted(commit, 'chain') && !option('archives', '')) await recordSurface();
+for (const name of parseArchiveNames(option('archives', requiredArchives(version).join()))) await record(name);
+if (isOmitted(version, 'chain') && !option('archives', '')) await recordSurface();
