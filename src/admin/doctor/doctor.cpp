@@ -10,6 +10,7 @@
 
 #include "access/sdk/rejection.hpp"
 #include "admin/doctor/doctor_audit.hpp"
+#include "admin/doctor/doctor_upgrade.hpp"
 #include "admin/doctor/thresholds.hpp"
 #include "admin/governance/governance.hpp"
 #include "admin/layout/chain_files.hpp"
@@ -79,6 +80,15 @@ std::vector<std::string> open_groups(const node::NodeConfig& config, bool runs) 
     else if (!*governed)
       notes.push_back(fmt::format("group {}: {}; create a committee with `hanse committee new`", group.id, kOpenGroup));
   }
+  return notes;
+}
+
+std::vector<std::string> find_notes(const node::NodeConfig& config) {
+  const bool runs = is_node_running({process_at(config.folder, Role::node), config});
+  std::vector<std::string> notes = open_groups(config, runs);
+  if (!runs) return notes;
+  const auto is_enabled = [&](const std::string& group_id) { return query_identity_feature(config, group_id); };
+  for (std::string& note : find_unprotected_groups(config, is_enabled)) notes.push_back(std::move(note));
   return notes;
 }
 
@@ -175,8 +185,7 @@ Result<std::vector<Examined>> examine_folder(const std::string& folder) {
       const auto now = std::chrono::floor<std::chrono::milliseconds>(std::chrono::system_clock::now());
       patient.channels = node::diagnose_node_channels(patient.config.folder, now.time_since_epoch().count());
       examined.findings = examine(patient);
-      examined.notes =
-          open_groups(patient.config, is_node_running({process_at(patient.config.folder, Role::node), patient.config}));
+      examined.notes = find_notes(patient.config);
     }));
   }
   for (auto& one : examinations) one.get();
@@ -186,6 +195,7 @@ Result<std::vector<Examined>> examine_folder(const std::string& folder) {
   for (std::size_t i = 0; i < out.size(); ++i) look_at_clients((*folders)[i], wall_clock_ms(), out[i].findings);
   for (std::size_t i = 0; i < out.size(); ++i) look_at_settings((*folders)[i], out[i]);
   for (std::size_t i = 0; i < out.size(); ++i) look_at_audit_logs((*folders)[i], out[i].findings);
+  for (std::size_t i = 0; i < out.size(); ++i) look_at_backup_directories((*folders)[i], out[i].findings);
   out.front().findings.insert(out.front().findings.begin(), interrupted.begin(), interrupted.end());
   return out;
 }

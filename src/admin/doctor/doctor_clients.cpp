@@ -7,6 +7,7 @@
 
 #include "admin/access/policy_queries.hpp"
 #include "admin/doctor/doctor.hpp"
+#include "admin/doctor/doctor_upgrade.hpp"
 #include "admin/layout/site_addresses.hpp"
 #include "admin/process/node_pair.hpp"
 #include "base/config_file.hpp"
@@ -99,6 +100,7 @@ bool look_at_policy_file(const LocalProcess& process, const std::string& path, T
     out.push_back(client_warning("the access policy has `mode = log`, so no request is denied",
                                  "set `mode = enforce` in the policy, then run: hanse client reload DIR", true));
   look_at_key_expiry(loaded->policy, now_ms, out);
+  look_at_denied_calls(loaded->policy, out);
   for (const PolicyHolder& holder : find_policy_holders(process.folder).value_or(PolicyHolders()))
     if (holder.rpc.access_policy_file == path)
       for (std::string& text : find_ungrouped_contracts(loaded->policy, holder.groups))
