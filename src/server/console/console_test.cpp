@@ -120,6 +120,20 @@ TEST(Database, OfAnEncryptedNodeTakesOverThePlainOneAndShowsNothing) {
   EXPECT_EQ(Database::open(path).error().code, Code::corrupt);
 }
 
+TEST(Database, OfAnEncryptedNodeDelaysOnlySamplesWhateverTheStatementMentions) {
+  const TemporaryFolder folder("console");
+  const std::string path = folder.path() / "console.db", password = folder.path() / "password";
+  std::ofstream(password) << "correct horse";
+  std::ofstream(folder.path() / "encryption.ini")
+      << to_text(encryption::wrap_keys({password}, {encryption::Key::generate(encryption::Cipher::aes)}).value());
+  const auto open = Database::open(path).value();
+  ASSERT_TRUE(open->run("INSERT INTO labels VALUES ('group0', 'a', 'the samples contract')"));
+  ASSERT_TRUE(open->run("INSERT INTO samples(ledger, at_s) VALUES ('group0', 1)"));
+  const auto after_kill = Database::open(path).value();
+  EXPECT_EQ(after_kill->run("SELECT * FROM labels")->size(), 1U);
+  EXPECT_EQ(after_kill->run("SELECT * FROM samples")->size(), 0U);
+}
+
 TEST(Database, OfALaterReleaseIsNotTouched) {
   const TemporaryFolder folder("console");
   const std::string path = folder.path() / "console.db";

@@ -52,6 +52,16 @@ CREATE TABLE IF NOT EXISTS member_names (node TEXT PRIMARY KEY, name TEXT NOT NU
 CREATE TABLE IF NOT EXISTS hourly_samples AS SELECT * FROM samples WHERE false;
 CREATE UNIQUE INDEX IF NOT EXISTS sample_hours ON hourly_samples (ledger, at_s / 3600))";
 
+// An SQLite authorizer that allows everything. It sets the bool at `writes_user_data` if the statement can change a
+// table other than those of the samples.
+int note_written_table(void* writes_user_data, int action, const char* table, const char* /*column*/,
+                       const char* /*database*/, const char* /*trigger*/) {
+  if (action != SQLITE_INSERT && action != SQLITE_UPDATE && action != SQLITE_DELETE) return SQLITE_OK;
+  const std::string_view name = table;
+  if (name != "samples" && name != "hourly_samples") *static_cast<bool*>(writes_user_data) = true;
+  return SQLITE_OK;
+}
+
 Result<Bytes> image_of(sqlite3* handle) {
   sqlite3_int64 size = 0;
   const std::unique_ptr<std::uint8_t, void (*)(void*)> image(sqlite3_serialize(handle, "main", &size, 0), sqlite3_free);
@@ -148,11 +158,14 @@ Result<Json> Database::run(std::string_view statement, std::initializer_list<Jso
   const std::lock_guard lock(mutex_);
   const std::int64_t changes_before = sqlite3_total_changes64(handle_);
   bool is_read_only = false;
+  bool writes_user_data = false;
+  sqlite3_set_authorizer(handle_, note_written_table, &writes_user_data);
   auto rows = sqlite::run_statement(handle_, statement, {values.begin(), values.size()}, &is_read_only);
+  sqlite3_set_authorizer(handle_, nullptr, nullptr);
   if (!rows) return fail(Code::io, "{}: {}", path_, rows.error().text);
   if (!is_read_only && names_shared_table(statement)) is_export_current_ = false;
   if (!is_encrypted_ || is_read_only) return rows;
-  const bool is_due = sqlite3_total_changes64(handle_) != changes_before && !statement.contains(" samples ");
+  const bool is_due = sqlite3_total_changes64(handle_) != changes_before && writes_user_data;
   TRY(save_encrypted(is_due));
   return rows;
 }
