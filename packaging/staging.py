@@ -10,6 +10,7 @@ import pathlib
 import platform
 import re
 import subprocess
+from collections.abc import Iterable
 from typing import NamedTuple
 
 import kit
@@ -25,6 +26,7 @@ OF_GLIBC = re.compile(r"(ld-linux.*|linux-vdso|lib(c|m|dl|rt|pthread|resolv))\.s
 # The program loads it on demand (src/os/transfer.cpp). Preloading makes ldd list it and its dependencies.
 LIBCURL = "libcurl.so.4"
 LIBRARY_PACKAGE = re.compile(r"lib[a-z0-9.+-]*-dev\b|nlohmann-json3-dev")
+CARGO_WORKSPACES = ("bridge", "bridge/tongsuo")
 LICENCE_FILE = re.compile(r"(un)?licen[cs]e|copying|notice|copyright", re.IGNORECASE)
 
 
@@ -87,20 +89,33 @@ def libraries(machine: Machine) -> dict[str, pathlib.Path]:
     return {name: (machine.root / file).resolve() for name, file in found if not OF_GLIBC.match(name)}
 
 
+def owners_of(patterns: Iterable[str]) -> set[str]:
+    """Returns the installed Debian packages that have these files."""
+    return {line.split(":")[0] for line in output_of("dpkg", "-S", *patterns).splitlines()}
+
+
+def development_packages() -> set[str]:
+    """Returns the Debian packages that the program is compiled against."""
+    named = set(LIBRARY_PACKAGE.findall((ROOT / "cmake/libraries.cmake").read_text()))
+    return named - {"libgtest-dev", "libbenchmark-dev"}
+
+
+@functools.cache
+def shared_library_packages() -> set[str]:
+    """Returns the Debian packages of libraries(). dpkg knows a file under either /lib or /usr/lib."""
+    return owners_of(f"*/{file.parent.name}/{file.name}" for file in libraries(THIS).values())
+
+
 @functools.cache
 def notices(machine: Machine) -> str:
     """The licences of all that is in the program and the libraries. Each text stands once, after all who have it."""
-    packages = set(LIBRARY_PACKAGE.findall((ROOT / "cmake/libraries.cmake").read_text()))
-    packages -= {"libgtest-dev", "libbenchmark-dev"}
-    packages.add("libc6")
-    owned = [f"*/{file.parent.name}/{file.name}" for file in libraries(THIS).values()]   # dpkg says /lib or /usr/lib
-    packages |= {line.split(":")[0] for line in output_of("dpkg", "-S", *owned).splitlines()}
+    packages = development_packages() | shared_library_packages() | {"libc6"}
     files_of = {f"Debian: {name}": [pathlib.Path("/usr/share/doc", name, "copyright")] for name in packages}
     # Debian's copyright files refer to these instead of quoting them.
     files_of["Debian: common licences"] = sorted(pathlib.Path("/usr/share/common-licenses").glob("*-[0-9]*"))
     lists = [output_of("cargo", "metadata", "--quiet", "--locked", "--format-version=1",
                        f"--filter-platform={machine.name}-unknown-linux-gnu", cwd=ROOT / package)
-             for package in ("bridge", "bridge/tongsuo")]
+             for package in CARGO_WORKSPACES]
     for crate in (crate for crates in lists for crate in json.loads(crates)["packages"]):
         folder = pathlib.Path(crate["manifest_path"]).parent
         files_of[f"Rust: {crate['name']} {crate['version']}, {crate['license']}"] = [

@@ -2,8 +2,9 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
 // Each package of build/packages as people install it, on a bare system that has nothing of this machine's. There it runs
-// `hanse dev` and a chain of four. Needs root. Without a name every way: deb, rpm, tar, el8, debian11, wheel, source,
-// container.
+// `hanse dev` and a chain of four. Needs root. Without a name every way: checksums, deb, rpm, tar, el8, debian11,
+// wheel, source, container.
+import assert from 'node:assert/strict';
 import { execFileSync } from 'node:child_process';
 import { cpSync, existsSync, mkdirSync, mkdtempSync, readFileSync, readdirSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -90,6 +91,20 @@ const stopNodes = `systemctl is-active hanse@node{0..3}
   if systemctl start hanse@absent; then exit 1; fi`;
 
 const ways = {
+  // SHA256SUMS covers each package and its SBOM, and the tarball's SBOM has the Debian package of each bundled library.
+  checksums() {
+    const checked = run('env', '-C', packages, 'sha256sum', '--check', '--strict', 'SHA256SUMS').trim().split('\n');
+    const names = ['.deb', '.rpm', '.tar.gz', '.whl'].map(ending => basename(packageOf(ending)));
+    assert.deepEqual(checked.sort(), names.flatMap(name => [`${name}: OK`, `${name}.cdx.json: OK`]).sort());
+
+    const { components } = JSON.parse(readFileSync(packageOf('.tar.gz.cdx.json'), 'utf8'));
+    const bundled = components.filter(one => one.purl.startsWith('pkg:deb/') && one.properties[0].value === 'bundled');
+    const described = run('dpkg', '--listfiles', ...bundled.map(one => one.name)).split('\n').map(path => basename(path));
+    const libraries = run('tar', '-tzf', packageOf('.tar.gz')).split('\n').filter(path => /\/lib\/hanse\/.*\.so/.test(path));
+    assert.ok(libraries.length > 0);
+    assert.deepEqual(libraries.filter(path => !described.includes(basename(path).replace(/^hns/, 'lib'))), []);
+  },
+
   deb() {
     const own = bareSystem('deb', 'bookworm', packageOf('.deb'));
     install(own, 'systemd-sysv', '/root/*.deb');
