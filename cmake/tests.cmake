@@ -200,6 +200,7 @@ hanse_scenario(all deploy --stages first-receipt --short)
 hanse_system_test(all templates ${root}/tests/console/templates.mjs)
 hanse_system_test(all projects ${root}/tests/console/projects.mjs)
 hanse_system_test(all packaging ${Python3_EXECUTABLE} ${root}/packaging/packaging_test)
+hanse_system_test(all verification ${Python3_EXECUTABLE} ${root}/packaging/verification_test)
 
 # The longest tests start first, so that none of them runs alone at the end.
 set_tests_properties(storage/ledger sim/whole contracts/forge contracts/check system/released system/export/rest system/fisco

@@ -62,6 +62,8 @@ void add_deploy_init(Commands& commands, Command& noun) {
   verb.add_option("DIR", request->directory, "new directory, or an organisation's directory")->required();
   verb.add_option("--name", request->organisation, "organisation name (default: the directory's name)");
   verb.add_option("--release", request->release, "Hanse tarball to install on the hosts");
+  verb.add_option("--release-key", request->release_key,
+                  "packager's OpenSSH public key file; only releases signed with that key are installed");
   verb.add_option("--host", request->hosts, "SSH destination of a host that will run one node; repeatable")
       ->allow_extra_args(false);
   verb.add_flag("--sm", request->sm, "use SM2 and SM3");

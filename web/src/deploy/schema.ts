@@ -54,6 +54,7 @@ export const SECTION_KINDS: SectionKind[] = [
     ],
     more: [
       ...installation,
+      { key: 'release_key', label: ["Packager's public key", '发布者公钥'], hint: 'e.g. hanse-release.pub' },
       { key: 'ssh_config', label: ['ssh configuration file', 'ssh 配置文件'], hint: '~/.ssh/config' },
       { key: 'certificate_days', label: ['Certificate lifetime (days)', '证书有效期（天）'], hint: '820' },
       { key: 'renew_days', label: ['Renew before expiry (days)', '提前续期（天）'], hint: '60' },

@@ -135,6 +135,7 @@ struct Deployment {
   std::uint32_t ready_seconds = 0;
   std::optional<TimeWindow> upgrade_window;
   std::map<std::string, std::string> expected_digests;  // by archive
+  std::vector<std::string> release_keys;  // OpenSSH public keys. If there are any, one must have signed each archive.
 
   admin::ChainPlan chain;
   std::vector<std::string> founders;  // the other founding organisations

@@ -7,6 +7,7 @@
 #include <algorithm>
 #include <filesystem>
 #include <set>
+#include <sstream>
 
 #include "admin/chain/node_request.hpp"
 #include "admin/layout/chain_config.hpp"
@@ -91,6 +92,23 @@ Host read_host_defaults(Section& section, Host host, Deployment& deployment) {
   return host;
 }
 
+// An empty value or file is rejected, because it would turn verification off unnoticed.
+std::vector<std::string> read_release_keys(Section& section) {
+  constexpr std::string_view kKey = "release_key";
+  if (std::ranges::count(section.keys(), kKey) == 0) return {};
+  if (section.required(kKey, "the path of the packager's public key, or remove this line").empty()) return {};
+  std::vector<std::string> keys;
+  std::istringstream lines(section.public_file(kKey));
+  for (std::string line; std::getline(lines, line);)
+    if (const std::string_view key = trimmed(line); !key.empty() && !key.starts_with('#')) keys.emplace_back(key);
+  const auto is_public_key = [](std::string_view key) {
+    return key.starts_with("ssh-") || key.starts_with("ecdsa-") || key.starts_with("sk-");
+  };
+  if (keys.empty() || !std::ranges::all_of(keys, is_public_key))
+    section.reject(kKey, "must name a file with one OpenSSH public key on each line, such as `ssh-ed25519 AAAA...`");
+  return keys;
+}
+
 // Returns the host name in USER@HOST or ssh://USER@HOST:PORT.
 std::string host_in_destination(std::string_view destination) {
   const bool is_uri = destination.starts_with("ssh://");
@@ -123,6 +141,7 @@ Host read_host(Section& section, const Host& defaults, Deployment& deployment) {
 void read_deployment_and_hosts(SectionList& sections, Deployment& deployment) {
   Section section = sections.single("deployment");
   const Host defaults = read_host_defaults(section, {}, deployment);
+  deployment.release_keys = read_release_keys(section);
   deployment.ssh_config = section.path("ssh_config");
   deployment.certificate_days = static_cast<std::int64_t>(section.number("certificate_days", 820, 2, 36'500));
   deployment.renew_days = static_cast<std::int64_t>(section.number("renew_days", 60, 1, 800));

@@ -25,6 +25,8 @@ constexpr std::string_view kFileHeader =
 [deployment]
 # The path of a Hanse tarball on this machine.
 release = {}
+# With the packager's public key, only signed releases are installed.
+{}
 # With "no", processes run as the login user and need no privileges.
 sudo = yes
 
@@ -47,7 +49,11 @@ std::string absolute_path(const std::string& path) {
 }
 
 std::string starter_text(const InitRequest& request) {
-  std::string text = fmt::format(kFileHeader, absolute_path(request.release), request.sm ? "group0:sm" : "group0");
+  const std::string key_line = request.release_key.empty()
+                                   ? "# release_key = hanse-release.pub"
+                                   : "release_key = " + printable(absolute_path(request.release_key));
+  std::string text =
+      fmt::format(kFileHeader, absolute_path(request.release), key_line, request.sm ? "group0:sm" : "group0");
   const std::size_t count = request.hosts.empty() ? kPlaceholderHosts : request.hosts.size();
   for (std::size_t i = 0; i < count; ++i)
     text += fmt::format(

@@ -16,6 +16,7 @@
 #include "apps/deploy/plan/genesis_steps.hpp"
 #include "apps/deploy/plan/group_steps.hpp"
 #include "apps/deploy/run/fabric_files.hpp"
+#include "apps/deploy/run/release_signature.hpp"
 #include "apps/deploy/run/site_authorities.hpp"
 #include "base/lower_case.hpp"
 #include "base/text_encoding.hpp"
@@ -181,6 +182,8 @@ Result<std::map<std::string, std::string>> hash_archives(const Deployment& deplo
     if (digests.contains(archive) && digests[archive] != expected)
       return fail(Code::bad_config, "{} has the SHA-256 {}, but release_sha256 in {} is {}", archive, digests[archive],
                   deployment.file, expected);
+  if (deployment.release_keys.empty()) return digests;
+  for (const auto& [archive, digest] : digests) TRY(verify_release(archive, digest, deployment.release_keys));
   return digests;
 }
 

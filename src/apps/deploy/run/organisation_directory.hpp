@@ -23,7 +23,9 @@ Result<Deployment> load_deployment_text(std::string_view saved, const std::strin
 // Returns the path of deploy.ini, given its path or its directory.
 std::string deployment_file_at(const std::string& path);
 
-// Returns the SHA-256 of each archive that the file names. Errors: io, bad_config (it is not the expected archive).
+// Returns the SHA-256 of each archive that the file names, and verifies its signature if the file has a release key. A
+// host unpacks only bytes with the returned digest, so an archive that changes afterwards is not installed. Errors: io,
+// bad_config (it is not the expected archive), and those of verify_release().
 Result<std::map<std::string, std::string>> hash_archives(const Deployment& deployment);
 
 // Errors: io, and those of read_request() and read_invitation().

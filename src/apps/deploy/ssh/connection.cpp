@@ -33,7 +33,8 @@ if [ ! -d "$release" ]; then
   mkdir -p "$partial/files"
   echo && echo "hanse-deploy send"
   cat >"$partial/archive"
-  [ "$(sha256sum <"$partial/archive")" = "$sha256  -" ] || { echo "the upload is incomplete" >&2; exit 1; }
+  [ "$(sha256sum <"$partial/archive")" = "$sha256  -" ] ||
+    { echo "the upload is incomplete, or the release has changed since it was checked" >&2; exit 1; }
   cd "$partial/files"
   tar -xzf ../archive --strip-components=1 --no-same-owner
   find bin lib* -type f -exec sha256sum {} + >../checksums 2>/dev/null || [ -s ../checksums ]
