@@ -69,7 +69,10 @@ vm::BlockInfo native_block(const BlockContext& context) {
   block.prevrandao = {};
   block.beneficiary = {};
   block.codeless_hash_is_zero = true;
-  if (config.features.has(Feature::fisco2_rules)) block.chain_id = 0;  // This also selects 2.x's SELFDESTRUCT.
+  if (config.features.has(Feature::fisco2_rules)) {
+    block.chain_id = 0;
+    block.removes_destroyed_code = true;
+  }
   return block;
 }
 

@@ -44,6 +44,7 @@ struct BlockInfo {
   std::optional<std::uint64_t> blob_base_fee;  // replaces the price that follows from excess_blob_gas
   bool has_wasm = false;                       // WebAssembly contracts can be deployed and called
   std::int64_t time_s = 0;                     // The timestamp in seconds, for built-in contracts.
+  bool removes_destroyed_code = false;         // SELFDESTRUCT removes the code of a contract of any age.
 };
 
 struct Callee {

@@ -89,10 +89,6 @@ void log(void* host, const bridge_address* at, const bridge_hash* topics, std::s
 
 std::int32_t leaves_too_much(void* host, std::size_t output_size) { return journal(host).is_too_large(output_size); }
 
-// Only a group with Feature::fisco2_rules has FISCO BCOS's code hashes and the chain ID 0, which no other group may
-// have.
-bool removes_destroyed_code(const BlockInfo& block) { return block.codeless_hash_is_zero && block.chain_id == 0; }
-
 std::int32_t selfdestruct(void* host, const bridge_address* at, const bridge_address* heir, std::int32_t skip) {
   Tracer* tracer = tracer_of(host);
   const Journal::AccountState* account = tracer ? journal(host).peek_account(address_at(at)) : nullptr;
@@ -101,7 +97,7 @@ std::int32_t selfdestruct(void* host, const bridge_address* at, const bridge_add
   const auto result = journal(host).self_destruct(address_at(at), address_at(heir), skip, only_new);
   if (result.load == Load::skipped || result.load == Load::fault) return static_cast<std::int32_t>(result.load);
   // The state cannot enumerate slots, so they stay. So does the nonce, which keeps a new contract from inheriting them.
-  if (removes_destroyed_code(static_cast<Evm*>(host)->block())) journal(host).set_code(address_at(at), {}, nullptr);
+  if (static_cast<Evm*>(host)->block().removes_destroyed_code) journal(host).set_code(address_at(at), {}, nullptr);
   if (tracer) {
     tracer->enter(kSelfDestruct, {.to = address_at(heir), .from = address_at(at), .value = value});
     tracer->leave({});

@@ -10,7 +10,9 @@
 namespace hanse {
 namespace {
 
-KeyPair key_number(Suite suite, std::uint64_t number) { return KeyPair::from_secret(suite, U256(number).to_be()).value(); }
+KeyPair key_number(Suite suite, std::uint64_t number) {
+  return KeyPair::from_secret(suite, U256(number).to_be()).value();
+}
 
 Fisco2Fields call_fields() {
   static constexpr Address kContract{{0xaa}};

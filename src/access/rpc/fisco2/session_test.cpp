@@ -95,7 +95,8 @@ TEST_F(Channel, ClosesAfterAnInvalidLengthWithoutWaitingForTheBody) {
     ChannelClient client(port);
     client.say(as_text(from_hex(prefix).value()));
     EXPECT_EQ(client.hear_all(), "");
-    while (client.say("x")) {}
+    while (client.say("x")) {
+    }
   }
 }
 
