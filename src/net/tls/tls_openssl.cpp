@@ -53,6 +53,16 @@ int on_verified(int good, X509_STORE_CTX* check) {
   return 0;
 }
 
+// The TLS library of the FISCO BCOS 2.x Java SDK offers the group number of X25519 first, but cannot read such a key.
+// It predates TLS 1.3, so clients that do not list their versions get only the NIST curves.
+int on_client_hello(SSL* ssl, int*, void*) {
+  const unsigned char* versions = nullptr;
+  std::size_t size = 0;
+  if (SSL_client_hello_get0_ext(ssl, TLSEXT_TYPE_supported_versions, &versions, &size) == 0)
+    CHECK(SSL_set1_groups_list(ssl, "P-256:P-384") == 1);
+  return SSL_CLIENT_HELLO_SUCCESS;
+}
+
 class OpensslSession final : public TlsSession {
  public:
   OpensslSession(SSL_CTX* context, TlsRole role, TlsPipe& pipe) : ssl_(SSL_new(context)), pipe_(pipe) {
@@ -147,6 +157,7 @@ Result<std::unique_ptr<TlsMethod>> openssl_method(const TlsCredentials& own, con
                                  "TLS_AES_128_GCM_SHA256:TLS_AES_256_GCM_SHA384:TLS_CHACHA20_POLY1305_SHA256") == 1);
   // TLS 1.2 needs the curve of our certificate among the groups, and public authorities also certify keys of P-384.
   CHECK(SSL_CTX_set1_groups_list(context, peers != TlsPeers::nodes ? "X25519:P-256:P-384" : "X25519:P-256") == 1);
+  if (peers == TlsPeers::clients) SSL_CTX_set_client_hello_cb(context, on_client_hello, nullptr);
   if (peers != TlsPeers::browsers)
     SSL_CTX_set_verify(context, SSL_VERIFY_PEER | SSL_VERIFY_FAIL_IF_NO_PEER_CERT, on_verified);
   SSL_CTX_set_session_cache_mode(context, SSL_SESS_CACHE_OFF);
