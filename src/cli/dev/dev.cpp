@@ -4,6 +4,8 @@
 
 #include <unistd.h>
 
+#include <filesystem>
+
 #include "admin/dev/dev_chain.hpp"
 #include "admin/layout/policy_holders.hpp"
 #include "admin/process/node_client.hpp"
@@ -18,6 +20,7 @@
 #include "os/foreground_program.hpp"
 #include "os/process.hpp"
 #include "protocol/checksum_address.hpp"
+#include "protocol/fisco2_id.hpp"
 
 namespace hanse::cli {
 namespace {
@@ -48,9 +51,18 @@ void open_in_browser(const std::string& url) {
     static_cast<void>(run_program({.argv = {"setsid", "--fork", "xdg-open", url}}, {}));
 }
 
+const std::string& group_of(const Shown& shown) { return shown.configs.front().groups.front().id; }
+
+// Returns the directory with the client certificate if FISCO BCOS 2.x clients can name the group.
+std::optional<std::string> fisco2_certificates(const Shown& shown) {
+  if (!fisco2_number_of(group_of(shown))) return std::nullopt;
+  return (std::filesystem::path(shown.home) / "sdk").string();
+}
+
 std::string as_json(const Shown& shown) {
   JsonWriter json;
   json.begin_object().key("chain_id").number(shown.chain_id).key("folder").text(shown.home);
+  if (const auto directory = fisco2_certificates(shown)) json.key("sdk").text(*directory);
   json.key("nodes").begin_array();
   for (std::size_t i = 0; i < shown.configs.size(); ++i) {
     json.begin_object().key("index").number(std::uint64_t{i}).key("web3").text(web3_url(shown.configs[i]).value_or(""));
@@ -91,12 +103,15 @@ std::string as_text(const Shown& shown) {
     if (configs[i].rpc.console_port) text += fmt::format("  metrics {}/metrics", console_url(configs[i]));
     text += "\n";
   }
+  if (const auto directory = fisco2_certificates(shown))
+    text += fmt::format("\nFISCO BCOS 2.x clients: use group {}, and ca.crt, sdk.crt and sdk.key from {}\n",
+                        group_of(shown), *directory);
   if (configs.front().console.enabled) text += fmt::format("\nconsole {}\n", console_url(configs.front()));
   text += fmt::format("\n{}\n", options.folder.empty() ? "data is discarded on exit; use --data DIR to keep it"
                                                        : "data is stored in " + home);
   if (!accounts.empty() && name_of(accounts, 0) == "test0")
     text += fmt::format("next: hanse contract deploy FILE --from test0 --rpc {}\n",
-                        options.is_sm ? native_url(configs.front()).value_or("").text + " --group group0"
+                        options.is_sm ? native_url(configs.front()).value_or("").text + " --group " + group_of(shown)
                                       : web3_url(configs.front()).value_or(""));
   return text + more.text + "press Ctrl-C to stop\n";
 }
