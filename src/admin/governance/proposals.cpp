@@ -11,6 +11,7 @@
 #include "admin/governance/local_group.hpp"
 #include "admin/governance/proposal_changes.hpp"
 #include "admin/governance/proposal_effect.hpp"
+#include "admin/process/default_group.hpp"
 #include "admin/process/member_change.hpp"
 #include "admin/process/node_client.hpp"
 #include "admin/process/quorum_check.hpp"
@@ -133,8 +134,8 @@ Result<GovernedGroup> connect_to_group(const ProposalRequest& request) {
     return GovernedGroup{
         .url = local.url, .id = local.id, .client = std::move(local.client), .nodes = std::move(local.nodes)};
   }
-  GovernedGroup group{.url = net::with_environment(request.rpc),
-                      .id = request.group.empty() ? "group0" : request.group};
+  GovernedGroup group{.url = net::with_environment(request.rpc), .id = request.group};
+  if (group.id.empty()) group.id = query_default_group(group.url);
   group.client = TRY(client::connect_native(group.url, group.id));
   return group;
 }

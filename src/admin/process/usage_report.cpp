@@ -8,6 +8,7 @@
 
 #include "access/sdk/client.hpp"
 #include "admin/layout/local_node.hpp"
+#include "admin/process/default_group.hpp"
 #include "admin/process/node_client.hpp"
 #include "admin/process/node_pair.hpp"
 #include "codec/json_writer.hpp"
@@ -70,21 +71,29 @@ Result<UsageReport> fetch_usage(const UsageRequest& options) try {
   return fail(Code::bad_encoding, "invalid response from {}: {}", options.url, problem.what());
 }
 
+std::vector<std::string> group_ids_of(const std::vector<LocalNode>& nodes) {
+  std::vector<std::string> ids;
+  for (const LocalNode& one : nodes)
+    for (const node::GroupFolder& group : one.config.groups) ids.push_back(group.id);
+  return ids;
+}
+
 // Fills in the group and URL. A single argument is the group unless it names a directory.
 Result<void> choose_usage_source(UsageRequest& options) {
   std::error_code ignored;
   const bool names_folder = options.folder.contains('/') ||
                             (options.url.text.empty() && std::filesystem::is_directory(options.folder, ignored));
   if (options.group.empty() && !names_folder) std::swap(options.group, options.folder);
-  if (options.group.empty()) options.group = "group0";
   if (options.folder.empty() && options.url.text.empty()) options.url.text = "http://127.0.0.1:20200";
   if (!options.url.text.empty()) {
     options.url = net::with_environment(std::move(options.url));
+    if (options.group.empty()) options.group = query_default_group(options.url);
     return {};
   }
   if (options.url.credentials != net::ClientCredentials())
     return fail(Code::bad_request, "the --rpc-* options require --rpc; with DIR, use the HANSE_RPC_* variables");
   const auto nodes = TRY(load_nodes(options.folder));
+  if (options.group.empty()) options.group = default_group(group_ids_of(nodes));
   for (const LocalNode& one : nodes) {
     if (!is_node_running(one)) continue;  // another chain may have its port
     options.url = native_url(one.config).value_or("");

@@ -91,7 +91,7 @@ void add_group_usage(Commands& commands, Command& group) {
   std::vector<std::string> columns;
   for (const UsageColumn& column : kUsageColumns) columns.emplace_back(column.name);
   app.add_option("DIR", options->folder, "chain, organisation or node directory");
-  app.add_option("GROUP", options->group, "group ID")->default_str("group0");
+  app.add_option("GROUP", options->group, "group ID (default: group0, or else 1)");
   app.add_option("--rpc", options->url.text,
                  "URL of a FISCO BCOS endpoint (default: a node in DIR, or http://127.0.0.1:20200)");
   add_credential_options(app, options->url.credentials);

@@ -177,7 +177,7 @@ void add_proposal(Commands& commands) {
         commands.add(noun, verb, description, example, [=](Format) { return render_with(to_answer, run(*options)); });
     app.add_option("DIR", options->folder, "chain or node directory")->required();
     if (takes_id) app.add_option("ID", options->id, "proposal ID")->required();
-    app.add_option("--group", options->group, "group ID (default: the first group, or group0 with --rpc)");
+    app.add_option("--group", options->group, "group ID (default: the first group; with --rpc, group0 or else 1)");
     app.add_option("--rpc", options->rpc.text, "URL of a FISCO BCOS endpoint to use instead of a node in DIR");
     add_credential_options(app, options->rpc.credentials);
     if (!signs) return app;

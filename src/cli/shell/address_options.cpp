@@ -6,6 +6,7 @@
 #include <cctype>
 
 #include "admin/governance/local_group.hpp"
+#include "admin/process/default_group.hpp"
 #include "base/hex.hpp"
 #include "cli/command.hpp"
 #include "client/shell/address_book.hpp"
@@ -88,7 +89,10 @@ Result<shell::AddressBook> open_address_book(const TypedCommand& command, const 
     endpoint.credentials.*setting.member = value_of(setting.option);
   if (option.scope == NameScope::endpoint) return shell::AddressBook{endpoint};
   if (!endpoint.url.empty() || value_of("DIR").empty()) {
-    if (endpoint.group.empty()) endpoint.group = "group0";
+    if (endpoint.group.empty()) {
+      endpoint.group = default_group({});  // With a group, the default URL is that of the FISCO BCOS port.
+      endpoint.group = query_default_group(client::server_of(endpoint));
+    }
     return shell::AddressBook{endpoint};
   }
   const LocalGroup group = TRY(find_local_group(value_of("DIR"), endpoint.group));
