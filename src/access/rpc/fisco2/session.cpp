@@ -73,7 +73,8 @@ Session::Session(std::shared_ptr<const Service> service, Listener listener, std:
       event_listener_(converting(*listener_, event_frame)),
       client_(std::move(client)),
       peer_(std::move(peer)),
-      topics_(service_->broker, listener_, client_) {}
+      topics_(service_->broker, listener_, client_),
+      go_receipts_(service_->timer) {}
 
 void Session::receive(std::string_view bytes, MessageReply reply) {
   const auto frame = decode_frame(bytes);
@@ -96,6 +97,7 @@ Result<void> Session::handle(const Frame& frame, MessageReply reply) {
     case FrameType::amop_broadcast:
       return topics_.publish(frame, std::move(reply));
     case FrameType::amop_response:
+      go_receipts_.acknowledge(frame.id);
       topics_.respond(frame);
       break;
     case FrameType::heartbeat:
@@ -127,7 +129,9 @@ Result<void> Session::shake_hands(const Frame& frame, MessageReply reply) {
     return fail(Code::not_supported, "the client does not support version 3 of the Channel protocol; upgrade its SDK");
   TRY(check_message(client_, {fisco::kHandshake.name, fisco::kHandshake.access}));
   std::string_view client_type;
-  is_java_ = request["clientType"].get(client_type) == simdjson::SUCCESS && client_type == "java-sdk";
+  const bool has_type = request["clientType"].get(client_type) == simdjson::SUCCESS;
+  is_java_ = has_type && client_type == "java-sdk";
+  is_go_ = has_type && client_type == "Go-SDK";
   has_shaken_hands_ = true;
   const std::string response =
       fmt::format(R"({{"protocol":{},"nodeVersion":"{}"}})", kProtocolVersion, kReportedVersion);
@@ -151,6 +155,7 @@ void Session::call(const Frame& frame, MessageReply reply) {
     if (const auto hash = hash_of_submission(*groups, method, params)) {
       *is_submission = true;
       respond(JsonWriter().hex(*hash).take());
+      if (is_go_) *last_frame = go_receipts_.hold(std::move(*last_frame), *listener_);
       respond = [id, hash = *hash, last_frame, service = service_,
                  repeats_to = is_java_ ? listener_->tell : nullptr](const Outcome& outcome) {
         const std::string receipt = outcome ? *outcome : failure_receipt(hash, outcome.error());

@@ -4,18 +4,16 @@
 // receive() is called for one frame at a time; replies and pushes may leave from any thread.
 #pragma once
 
-#include <chrono>
 #include <map>
 
 #include "access/rpc/fisco/session.hpp"
+#include "access/rpc/fisco2/go_receipts.hpp"
 #include "access/rpc/fisco2/topics.hpp"
 
 namespace hanse::rpc::fisco2 {
 
 using fisco::MessageReply;
 using GroupsDispatch = std::function<void(const fisco::Groups&, std::string_view method, Params&, Reply)>;
-// Runs a task later on another thread, or drops it if the server has stopped.
-using Timer = std::function<void(std::move_only_function<void()> task, std::chrono::milliseconds delay)>;
 
 // What the sessions of a port share.
 struct Service {
@@ -57,7 +55,8 @@ class Session {
   const auth::ClientPtr client_;
   const std::string peer_;
   Topics topics_;
-  bool has_shaken_hands_ = false, is_java_ = false;
+  GoReceipts go_receipts_;
+  bool has_shaken_hands_ = false, is_java_ = false, is_go_ = false;
 };
 
 }  // namespace hanse::rpc::fisco2
