@@ -7,6 +7,7 @@
 //   --load-ms 120000   the time after which a load counts as hanging
 import { accessStage, devStage, toolsStage } from './fisco2/node-stages.mjs';
 import { goLoadStage, goStage, javaLoadStage, javaStage } from './fisco2/sdk-stages.mjs';
+import { tablesStage } from './fisco2/tables-stage.mjs';
 import { selectStages } from './harness/stages.mjs';
 
 const kStages = {
@@ -17,6 +18,7 @@ const kStages = {
   'access-max': name => accessStage(name, 'max'),
   'java': name => javaStage(name, 'java-sdk'),
   'java-sm': name => javaStage(name, 'java-sdk', true),
+  'tables': tablesStage,
   'web3sdk': name => javaStage(name, 'web3sdk'),
   'go': goStage,
   'go-sm': name => goStage(name, true),

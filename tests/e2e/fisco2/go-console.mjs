@@ -10,7 +10,7 @@ import { rpc, timeoutOf } from '../harness/chain.mjs';
 import { peerOf, sdkDirectory } from './context.mjs';
 
 // Returns a function that runs a console command and matches its output. `type` is channel or rpc.
-export function goConsole(program, chain, type = 'channel') {
+function goConsole(program, chain, type = 'channel') {
   const cwd = sdkDirectory(chain);
   const url = type === 'channel' ? peerOf(chain, 0) : `${peerOf(chain, 0)}/v2`;
   const { privateKey } = generateKeyPairSync('ec', { namedCurve: 'secp256k1' });
@@ -47,4 +47,12 @@ export async function checkGoConsole(program, chain, { deployed, counted }) {
     expect('"failedTxSum": "0x1".*"txSum": "0x3"', 'getTotalTransactionCount');
     expect('^"\\d+"$', 'getSystemConfigByKey', 'tx_count_limit');
   }
+  for (const [type, value] of [['channel', '777'], ['rpc', '888']]) {
+    const expect = goConsole(program, chain, type);
+    expect('^success$', 'setSystemConfigByKey', 'tx_count_limit', value);
+    expect(`^"${value}"$`, 'getSystemConfigByKey', 'tx_count_limit');
+  }
+  const expect = goConsole(program, chain);
+  expect('^success$', 'grantCNSManager', counted.from);
+  expect(counted.from, 'listCNSManager');
 }
