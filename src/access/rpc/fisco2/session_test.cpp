@@ -118,14 +118,31 @@ TEST_F(Channel, IsServedOnlyOnTheNativePortOfANumberedGroup) {
 
 TEST_F(Channel, RepeatsAReceiptOnlyForJava) {
   const std::uint16_t port = start();
-  ChannelClient go(port);
+  ChannelClient python(port);
   ChannelClient java(port);
-  go.shake_hands("Go-SDK");
+  python.shake_hands("python-sdk");
   java.shake_hands("java-sdk");
-  EXPECT_EQ(status_of_submission(go), "0x0");
+  EXPECT_EQ(status_of_submission(python), "0x0");
   EXPECT_EQ(status_of_submission(java), "0x0");
   EXPECT_EQ(java.next_json(FrameType::receipt)["contractAddress"], to_hex0x(test_address(9)));
-  go.shake_hands("Go-SDK");  // Its response is delayed as long as a repeat would be.
+  python.shake_hands("python-sdk");  // Its response is delayed as long as a repeat would be.
+}
+
+TEST(GoReceipts, HoldsAReceiptUntilTheProbeIsAcknowledgedOrTimesOut) {
+  std::vector<std::move_only_function<void()>> timers;
+  std::vector<std::string> sent;
+  const auto record = [&](std::string frame, auto&&...) { sent.push_back(std::move(frame)); };
+  GoReceipts receipts([&](auto task, auto) { timers.push_back(std::move(task)); });
+  receipts.hold(record, {.tell = record})("first");
+  receipts.hold(record, {.tell = record})("second");
+  ASSERT_EQ(sent.size(), 2u);  // The probes.
+  receipts.acknowledge(kId);
+  receipts.acknowledge(decode_frame(sent[1]).value().id);
+  ASSERT_EQ(timers.size(), 3u);  // Two timeouts, and the delay after the acknowledgement.
+  timers[2]();
+  timers[1]();
+  timers[0]();
+  EXPECT_EQ(std::vector(sent.begin() + 2, sent.end()), (std::vector<std::string>{"second", "first"}));
 }
 
 TEST_F(Channel, TellsARejectionFromAnUnknownOutcome) {
@@ -142,7 +159,7 @@ TEST_F(Channel, TellsARejectionFromAnUnknownOutcome) {
 TEST_F(Channel, AppliesTheAccessPolicy) {
   set_role("classes = status");
   ChannelClient client(start());
-  client.shake_hands("Go-SDK");
+  client.shake_hands("python-sdk");
   EXPECT_EQ(status_of_submission(client), "0x19");
   EXPECT_TRUE(asked_.node.submitted.bytes.empty());
   EXPECT_EQ(client.ask("getBlockByNumber", {1, "1", true})["error"]["code"], kDenied);
@@ -155,7 +172,7 @@ TEST_F(Channel, AppliesTheAccessPolicy) {
 TEST_F(Channel, HidesTheGroupsOfOtherRoles) {
   set_role("classes = status, read\ngroups = 2");
   ChannelClient client(start());
-  client.shake_hands("Go-SDK");
+  client.shake_hands("python-sdk");
   client.send(FrameType::topics, R"(["_block_notify_1"])");
   EXPECT_EQ(client.ask("getGroupList", Json::array())["result"], Json::array());
   EXPECT_EQ(client.ask("getBlockNumber", {1})["error"]["code"], kDenied);
@@ -178,7 +195,7 @@ TEST_F(Channel, CarriesMessagesOfPublicTopicsOnly) {
   ChannelClient subscriber(port);
   ChannelClient publisher(port);
   subscriber.send(FrameType::topics, R"(["news","#!$TopicNeedVerify_plans"])");
-  subscriber.shake_hands("Go-SDK");
+  subscriber.shake_hands("python-sdk");
   publisher.send(FrameType::amop_request, encode(TopicBody{"#!$TopicNeedVerify_plans", "secret"}));
   EXPECT_EQ(publisher.next().result, 104);
   publisher.send(FrameType::amop_request, encode(TopicBody{"other", "ping"}));
@@ -192,7 +209,7 @@ TEST_F(Channel, CarriesMessagesOfPublicTopicsOnly) {
 
 TEST_F(Channel, ReadsNumbersInEveryFormThatClientsSend) {
   ChannelClient client(start());
-  client.shake_hands("Go-SDK");
+  client.shake_hands("python-sdk");
   for (const Json& number : {Json("1"), Json("0x1"), Json(1), Json("latest")})
     EXPECT_EQ(client.ask("getBlockHashByNumber", {1, number})["result"], to_hex0x(asked_.node.block().hash));
   EXPECT_EQ(client.ask("getBlockHashByNumber", {1, "2"})["error"]["code"], kUnknownBlockNumber);
