@@ -201,6 +201,9 @@ std::vector<Result<Transaction>> with_signers(Suite suite, std::span<UnverifiedT
 Result<void> check_transaction(const GroupConfig& config, const Transaction& tx) {
   if (is_fisco2(tx) && !config.features.has(Feature::fisco2_rules))
     return fail(Code::malformed, "only groups that were created with --fisco2 accept FISCO BCOS 2.x transactions");
+  // The EVM's chain ID is 0 there, so it would skip every authorisation that is not valid on all chains.
+  if (!tx.authorizations.empty() && config.features.has(Feature::fisco2_rules))
+    return fail(Code::malformed, "transaction type not supported: groups created with --fisco2 do not accept EIP-7702");
   TRY(check_path_transaction(config.features, tx));
   TRY(check_chain_and_group(config, tx));
   if (!tx.to) TRY(check_init_code_size(config, tx));

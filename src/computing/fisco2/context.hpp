@@ -53,7 +53,7 @@ inline Bytes encode_code(ReturnCode code) { return abi::encode({abi::signed_numb
 class Context : public Call {
  public:
   Context(const vm::Callee& frame, vm::Evm& evm, const GroupConfig& group, std::uint64_t gas_used)
-      : Call(frame, evm, group, gas_used), journal(evm.journal()) {}
+      : Call(frame, evm, group, gas_used), evm(evm), journal(evm.journal()) {}
 
   // Returns an error that reverts the call with this code.
   std::unexpected<Error> revert(ReturnCode code, std::string_view why) {
@@ -67,6 +67,7 @@ class Context : public Call {
     return {};
   }
 
+  vm::Evm& evm;
   state::Journal& journal;
   ReturnCode revert_code = ReturnCode::invalid_arguments;
 };

@@ -3,6 +3,7 @@
 #include "base/hex.hpp"
 #include "codec/tars.hpp"
 #include "computing/fisco2/fisco2_fixture.hpp"
+#include "computing/precompiled/permissions/permissions.hpp"
 #include "protocol/committee.hpp"
 #include "protocol/settings.hpp"
 #include "protocol/status.hpp"
@@ -131,6 +132,15 @@ TEST_P(Fisco2Rules, ACommitteeKeepsItsPowersAndItsGovernorsKeepTheLists) {
   EXPECT_EQ(code(kMembers, "addSealer(string)", {node}), -50000);
   EXPECT_EQ(code(kMembers, "addObserver(string)", {node}), -50000);
   EXPECT_EQ(planned(), config);
+}
+
+TEST_P(Fisco2Rules, ACommitteesRuleForDeploymentsCoversTables) {
+  appoint(vm::address(1));
+  ASSERT_TRUE(journal->set_row(kDeployRightTable, {}, Bytes{std::to_underlying(AccessRule::allow_list)}));
+  EXPECT_EQ(code(kFactory, kCreateTable, {"t", "k", "a"}), -50000);
+  EXPECT_EQ(revert_code(kKeyValueFactory, kCreateTable, {"t", "k", "a"}), -50000);
+  ASSERT_TRUE(journal->set_row(kDeployRightTable, deploy_right_key(AccessRule::allow_list, sender), Bytes{1}));
+  EXPECT_EQ(code(kFactory, kCreateTable, {"t", "k", "a"}), 0);
 }
 
 TEST_P(Fisco2Rules, SealersAndSettingsChangeAsOn2x) {

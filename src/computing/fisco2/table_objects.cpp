@@ -5,9 +5,17 @@
 #include "computing/fisco2/objects.hpp"
 #include "computing/fisco2/table_store.hpp"
 #include "computing/fisco2/writers.hpp"
+#include "computing/precompiled/governance/committee.hpp"
+#include "computing/precompiled/permissions/permission_gate.hpp"
 
 namespace hanse::precompiled::fisco2 {
 namespace {
+
+// As on 2.x, whoever may deploy contracts may create tables. A committee has its own rule for deployments.
+Result<bool> may_create_table(Context& call) {
+  if (is_governed(call.config) && permission_of(call.callee, true, call.evm).refusal != 0) return false;
+  return may_write(call, kDeployerList);
+}
 
 template <ObjectKind kind>
 Result<void> create_user_table(Context& call) {
@@ -16,7 +24,7 @@ Result<void> create_user_table(Context& call) {
   const auto value_fields = TRY(call.arguments.text());
   const TableSchema table = TRY(make_schema(call, name, key_field, value_fields));
   if (TRY(find_table(call, table.name))) return call.return_code(ReturnCode::table_exists, "the table already exists");
-  if (!TRY(may_write(call, kDeployerList))) {
+  if (!TRY(may_create_table(call))) {
     if (kind == ObjectKind::table) return return_denied(call, kDeployerList);
     return revert_denied(call, kDeployerList);
   }

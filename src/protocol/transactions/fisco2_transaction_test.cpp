@@ -92,6 +92,14 @@ TEST(Fisco2Transaction, OnlyItsOwnGroupAdmitsIt) {
   EXPECT_NE(tx.identity, first_identity);
 }
 
+TEST(Fisco2Transaction, ItsGroupsRejectAuthorisations) {
+  const Transaction tx{.type = 4, .to = Address(), .gas_limit = 100'000, .authorizations = {Authorization()}};
+  GroupConfig config;
+  EXPECT_TRUE(check_transaction(config, tx));
+  config.features.set(Feature::fisco2_rules);
+  EXPECT_EQ(check_transaction(config, tx).error().code, Code::malformed);
+}
+
 // Released nodes accept this form, so their blocks may hold it.
 TEST(Fisco2Transaction, ATarsTransactionWithALongFirstTagStaysOne) {
   const Transaction fields{.kind = TransactionKind::native, .nonce_text = "n", .block_limit = 5};

@@ -2,6 +2,7 @@
 // Copyright the Hanse authors
 #include "computing/executor/calls/function_guard.hpp"
 
+#include "computing/fisco2/objects.hpp"
 #include "computing/vm/wasm.hpp"
 #include "protocol/ports/allowed_functions.hpp"
 #include "protocol/status.hpp"
@@ -62,6 +63,8 @@ bool FunctionGuard::runs_no_contract(const Address& address, vm::Evm& evm) const
 
 bool FunctionGuard::allows(const vm::Callee& frame, vm::Evm& evm) const {
   if (runs_no_contract(frame.to, evm)) return true;
+  // A temporary object of FISCO BCOS 2.x exists only if an allowed frame of this run has created it.
+  if (frame.depth > 0 && precompiled::fisco2::object_class_of(frame.to)) return true;
   const bool is_listed = port::allows_call(request_.allowed_functions, frame.to, frame.input);
   const auto delegate = find_delegate(evm.journal().peek_account(frame.to));
   if (!delegate) return is_listed;

@@ -103,6 +103,16 @@ TEST_P(Fisco2Solidity, AKeyHasSeveralRowsInInsertionOrder) {
   EXPECT_EQ(list("bob"), "pear=9 ");
 }
 
+TEST_P(Fisco2Solidity, AConfinedReaderNeedsOnlyTheContractAndTheFactory) {
+  add("pear", 3);
+  CallRequest request{.from = alice, .to = inventory, .input = encode_call("list(string)", {"ann"})};
+  request.is_confined = true;
+  request.allowed_functions = {{inventory, {}}};
+  EXPECT_EQ(call(context(), request, state).error().code, Code::refused);
+  request.allowed_functions.push_back({built_in(0x1001), {}});
+  EXPECT_EQ(call(context(), request, state).value().output, query(inventory, request.input).output);
+}
+
 TEST_P(Fisco2Solidity, AKeyValueTableHasOneRowPerKey) {
   const Bytes get = encode_call("getNote(string)", {"title"});
   EXPECT_EQ(query(inventory, get).output, abi::encode({U256(), "", U256()}));
