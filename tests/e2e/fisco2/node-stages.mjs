@@ -40,7 +40,6 @@ export const accessStage = (name, form) => accept(name, { nodes: 1, form, args: 
 
   const denied = await reader.send(accounts[1], { to, data });
   assert.equal(Number(denied.status), kPermissionDenied);
-  assert.equal((await reader.call('getTransactionReceipt', 1, denied.transactionHash)).result, null);
   assert.equal((await reader.call('getPendingTransactions', 1)).error.code, kAccessDenied);
   const overHttp = await callWith(`${chain.native(0)}/v2`, { token: `hk_${'0'.repeat(64)}` }, 'getBlockNumber', 1);
   assert.equal(overHttp.status, 401);

@@ -13,6 +13,8 @@ namespace hanse::rpc::fisco {
 // The largest message that the SDKs send or accept.
 inline constexpr std::size_t kMessageBytesMax = 32u << 20;
 
+std::string long_request_error(std::size_t bytes, std::size_t bytes_max);  // A JSON-RPC response.
+
 // Returns the error response if the message is a request larger than `bytes_max`, otherwise nothing.
 std::optional<std::string> refusal_of_long_request(std::string_view message, std::size_t bytes_max);
 

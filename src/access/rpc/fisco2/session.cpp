@@ -6,6 +6,7 @@
 
 #include "access/rpc/checked_call.hpp"
 #include "access/rpc/fisco/amop_payload.hpp"
+#include "access/rpc/fisco/long_request.hpp"
 #include "access/rpc/fisco2/events.hpp"
 #include "access/rpc/fisco2/handlers.hpp"
 #include "access/rpc/fisco2/shapes.hpp"
@@ -23,6 +24,7 @@ constexpr std::string_view kBlockTopic = "_block_notify_";
 // the response that precedes it. That can happen only once per request, so the receipt is repeated. Other clients must
 // not get the repeat: it blocks the Go SDK's reader.
 constexpr std::chrono::milliseconds kJavaDelay{20};
+constexpr std::size_t kRepeatedBytesMax = 8u << 20;
 
 // Returns a listener for a feed of the 3.x API, which converts its messages to frames and drops those that have none.
 std::shared_ptr<const Listener> converting(const Listener& client,
@@ -52,13 +54,15 @@ std::string block_frame(const std::string& group_id, const fisco::WireMessage& m
   return encode(Frame{.type = FrameType::block_number, .body = encode(TopicBody{topic, json})});
 }
 
-// Returns nothing unless the client sends a transaction to a group that it may see.
+// Returns nothing unless the client sends a transaction to a group that it may see. The hash is zero if the
+// transaction is malformed or the client may not send.
 std::optional<Hash> hash_of_submission(const Groups& groups, std::string_view method, Params& params) {
   if (method != kSendMethod) return std::nullopt;
   const Group* group = groups.find(std::to_string(params.integer(0, "group")));
   Bytes bytes = params.bytes(1, "transaction");
   if (!params.ok() || group == nullptr || (params.client() && !params.client()->sees_group(group->group_id)))
     return std::nullopt;
+  if (params.client() && !params.client()->allows({kSendMethod, classes::kOwnSend, group->group_id})) return Hash();
   auto parsed = parse_transaction(group->suite, {TransactionKind::native, std::move(bytes)});
   if (!parsed) return Hash();
   put_hashes(group->suite, {&*parsed, 1});
@@ -77,9 +81,11 @@ Session::Session(std::shared_ptr<const Service> service, Listener listener, std:
       go_receipts_(service_->timer) {}
 
 void Session::receive(std::string_view bytes, MessageReply reply) {
+  if (has_failed_) return;
   const auto frame = decode_frame(bytes);
   const Result<void> handled = frame ? handle(*frame, std::move(reply)) : pass(frame);
   if (handled) return;
+  has_failed_ = true;
   service_->log.warn("closed the session with {}: {}", peer_, handled.error().text);
   listener_->close();
 }
@@ -119,6 +125,17 @@ MessageReply Session::delayed(MessageReply reply) const {
   };
 }
 
+// Copies that would crowd the connection's queue are left out, because a full queue closes it.
+MessageReply Session::repeated(MessageReply reply) const {
+  return [service = service_, tell = listener_->tell, waiting = repeated_bytes_,
+          reply = std::move(reply)](std::string frame) mutable {
+    const std::size_t size = frame.size();
+    if (waiting->fetch_add(size) + size > kRepeatedBytesMax) *waiting -= size;
+    else service->timer([=] { tell(frame, [waiting, size] { *waiting -= size; }); }, kJavaDelay);
+    reply(std::move(frame));
+  };
+}
+
 Result<void> Session::shake_hands(const Frame& frame, MessageReply reply) {
   simdjson::dom::parser parser;
   auto request = parse_document(parser, frame.body);
@@ -143,25 +160,24 @@ Result<void> Session::shake_hands(const Frame& frame, MessageReply reply) {
 // the request counts against the connection's limits until then.
 void Session::call(const Frame& frame, MessageReply reply) {
   const std::string id(frame.id);
+  if (frame.body.size() > service_->request_bytes_max) {
+    if (client_) client_->charge_rejected(frame.body.size());
+    reply(encode(
+        Frame{FrameType::rpc, id, 0, fisco::long_request_error(frame.body.size(), service_->request_bytes_max)}));
+    return;
+  }
   const auto last_frame = std::make_shared<MessageReply>(std::move(reply));  // One of the two callbacks uses it.
   const auto is_submission = std::make_shared<bool>(false);
   const auto dispatch = [&](std::string_view method, Params& params, Reply respond) {
-    if (frame.body.size() > service_->request_bytes_max) {
-      respond(refuse(kInvalidRequest, fmt::format("request too large: {} bytes (limit {})", frame.body.size(),
-                                                  service_->request_bytes_max)));
-      return;
-    }
     const auto groups = service_->groups->snapshot();
     if (const auto hash = hash_of_submission(*groups, method, params)) {
       *is_submission = true;
       respond(JsonWriter().hex(*hash).take());
       if (is_go_) *last_frame = go_receipts_.hold(std::move(*last_frame), *listener_);
-      respond = [id, hash = *hash, last_frame, service = service_,
-                 repeats_to = is_java_ ? listener_->tell : nullptr](const Outcome& outcome) {
-        const std::string receipt = outcome ? *outcome : failure_receipt(hash, outcome.error());
-        std::string push = encode(Frame{FrameType::receipt, id, 0, receipt});
-        if (repeats_to) service->timer([repeats_to, push] { repeats_to(push, {}); }, kJavaDelay);
-        (*last_frame)(std::move(push));
+      if (is_java_) *last_frame = repeated(std::move(*last_frame));
+      respond = [id, hash = *hash, last_frame](const Outcome& outcome) {
+        (*last_frame)(
+            encode(Frame{FrameType::receipt, id, 0, outcome ? *outcome : failure_receipt(hash, outcome.error())}));
       };
     }
     service_->dispatch(*groups, method, params, std::move(respond));
@@ -180,10 +196,9 @@ Result<void> Session::set_topics(std::string_view json) {
   const auto groups = service_->groups->snapshot();
   auto earlier = std::exchange(block_listeners_, {});
   for (const std::string& topic : topics) {
-    if (const auto is_public = check_public_topic(topic); !is_public) {
+    const auto is_public = check_public_topic(topic);
+    if (!is_public && !std::exchange(has_warned_, true))
       service_->log.warn("ignored a subscription of {}: {}", peer_, is_public.error().text);
-      break;
-    }
   }
   for (const Group& group : groups->groups) {
     const std::string& id = group.group_id;

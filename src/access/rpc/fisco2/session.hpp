@@ -4,6 +4,7 @@
 // receive() is called for one frame at a time; replies and pushes may leave from any thread.
 #pragma once
 
+#include <atomic>
 #include <map>
 
 #include "access/rpc/fisco/session.hpp"
@@ -47,6 +48,7 @@ class Session {
   Result<void> set_topics(std::string_view json);
   Result<void> change_subscription(const Frame& frame, MessageReply reply);
   MessageReply delayed(MessageReply reply) const;
+  MessageReply repeated(MessageReply reply) const;
 
   const std::shared_ptr<const Service> service_;
   // Feeds hold the listeners weakly, so subscriptions end with them.
@@ -57,6 +59,9 @@ class Session {
   Topics topics_;
   GoReceipts go_receipts_;
   bool has_shaken_hands_ = false, is_java_ = false, is_go_ = false;
+  bool has_failed_ = false, has_warned_ = false;  // Each logs once, so that no client can flood the log.
+  // The size of the repeated receipts that have not left yet. Second owners: those receipts.
+  const std::shared_ptr<std::atomic<std::size_t>> repeated_bytes_ = std::make_shared<std::atomic<std::size_t>>();
 };
 
 }  // namespace hanse::rpc::fisco2

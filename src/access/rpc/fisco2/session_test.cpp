@@ -160,7 +160,8 @@ TEST_F(Channel, AppliesTheAccessPolicy) {
   set_role("classes = status");
   ChannelClient client(start());
   client.shake_hands("python-sdk");
-  EXPECT_EQ(status_of_submission(client), "0x19");
+  EXPECT_EQ(client.ask(kSendMethod, submission())["result"], to_hex0x(Hash()));
+  EXPECT_EQ(client.next_json(FrameType::receipt)["status"], "0x19");
   EXPECT_TRUE(asked_.node.submitted.bytes.empty());
   EXPECT_EQ(client.ask("getBlockByNumber", {1, "1", true})["error"]["code"], kDenied);
   client.send(FrameType::event_subscribe, encode(TopicBody{"", R"({"filterID":"f","groupID":"1"})"}));
@@ -223,6 +224,17 @@ TEST_F(Channel, ReadsNumbersInEveryFormThatClientsSend) {
 TEST_F(Channel, NamesTheReplacementOfAMethodThatIsLeftOut) {
   ChannelClient client(start());
   EXPECT_EQ(client.ask("stopGroup", {1})["error"]["message"], "Hanse does not serve stopGroup; use `hanse group stop`");
+}
+
+TEST(ChannelSession, IgnoresWhatFollowsAnInvalidFrame) {
+  Asked asked;
+  const auto groups = native_facade(asked.config, {asked.group()}, asked.amop, asked.metrics).groups;
+  int closes = 0;
+  Session session(facade(asked.config, groups, asked.amop, asked.metrics, {}).service, {.close = [&] { ++closes; }}, "",
+                  nullptr);
+  session.receive("short", {});
+  session.receive("short", {});
+  EXPECT_EQ(closes, 1);
 }
 
 TEST(Fisco2Methods, HaveTheClassThatRolesKnowThemBy) {
