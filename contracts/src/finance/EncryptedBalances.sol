@@ -108,13 +108,15 @@ library EncryptedBalances {
     /// @param data Concatenated buckets.
     function swapReaders(bytes memory data) internal pure {
         for (uint256 chunk = 0; chunk < data.length; chunk += 96) {
-            // slither-disable-next-line assembly
+            // slither-disable-start assembly
+            // solhint-disable-next-line no-inline-assembly
             assembly ("memory-safe") {
                 let handles := add(add(data, 64), chunk)
                 let first := mload(handles)
                 mstore(handles, mload(add(handles, 32)))
                 mstore(add(handles, 32), first)
             }
+            // slither-disable-end assembly
         }
     }
 }

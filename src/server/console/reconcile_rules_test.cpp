@@ -40,7 +40,7 @@ TEST(ReconcileRules, NameNoOtherFile) {
            {"[file.only]\n\u00A0[reconcile\u200B]\n\uFEFFstate = books.db", "carry rows over"},
            {"[\0c\0h\0a\0i\0n\0]\0\n\0e\0x\0p\0o\0r\0t\0=\0x\0"sv, "copy the export's"},
            {"[contract.bank]\nabi = bank.json", "`signatures`"},
-           {"[token.euro]\nauditor_keys = key.json", "auditor's machine"},
+           {"[token.euro]\nauditor_keys = key.json", "machine that has them"},
            {"[field.a]\nlookup = other.csv", "upload it"},
            {"[field.a]\nlookup = ../other.csv", "upload it"},
            {"[reconcile]\ntime_zone = ../zone", "Europe/Berlin"},
