@@ -101,7 +101,7 @@ Result<GroupPlan> parse_group(std::string_view text, Suite otherwise);
 // FISCO BCOS 2.x has numbers as IDs, so for its applications this replaces the default IDs with 1.
 void number_default_ids(ChainPlan& plan);
 
-bool has_web3(const ChainPlan& plan);     // an sm group has no web3 port
+bool has_web3(const ChainPlan& plan);  // an sm group has no web3 port
 
 // The folders node0, node1, … of a chain, in order; one that was moved away leaves a gap. Errors: io (none).
 Result<std::vector<std::string>> chain_nodes(const std::string& chain_folder);

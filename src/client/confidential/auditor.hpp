@@ -18,7 +18,7 @@ struct AuditedAccount {
   Address address;
   U256 balance, held;                // What could be decrypted. `held` is in the account's outgoing holds.
   std::size_t unreadable_count = 0;  // Of its buckets and outgoing holds.
-  std::uint32_t oldest_epoch = 0;  // Of its buckets and outgoing holds, or the current epoch if it has none.
+  std::uint32_t oldest_epoch = 0;    // Of its buckets and outgoing holds, or the current epoch if it has none.
 };
 
 struct Audit {

@@ -53,10 +53,10 @@ struct EventFormat {
 };
 
 struct EventRequest {
-  EventStatus status = EventStatus::ok;  // what is wrong with it
-  std::string id, group_id;              // as far as they could be read
-  port::GetLogs logs;                    // `first` may be kLatest, `last` kEndless
-  std::vector<std::string> paths;        // of the contracts that were not named by address; canonical
+  EventStatus status = EventStatus::ok;                  // what is wrong with it
+  std::string id, group_id;                              // as far as they could be read
+  port::GetLogs logs;                                    // `first` may be kLatest, `last` kEndless
+  std::vector<std::string> paths;                        // of the contracts that were not named by address; canonical
   std::shared_ptr<const auth::Confinement> confinement;  // Set by the session for a confined reader.
   EventFormat format;
 };

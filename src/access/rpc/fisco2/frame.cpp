@@ -2,6 +2,8 @@
 // Copyright the Hanse authors
 #include "access/rpc/fisco2/frame.hpp"
 
+#include <bit>
+
 #include "base/bytes.hpp"
 #include "base/check.hpp"
 
@@ -26,7 +28,7 @@ Result<Frame> decode_frame(std::string_view bytes) {
   if (bytes.size() < kHeaderSize || read_number(bytes.substr(0, kTypeAt)) != bytes.size())
     return fail(Code::bad_frame, "a Channel frame of {} bytes has an incomplete header or a wrong length",
                 bytes.size());
-  return Frame{.type = static_cast<FrameType>(read_number(bytes.substr(kTypeAt, 2))),
+  return Frame{.type = std::bit_cast<FrameType>(static_cast<std::uint16_t>(read_number(bytes.substr(kTypeAt, 2)))),
                .id = bytes.substr(kIdAt, kIdSize),
                .result = static_cast<std::int32_t>(read_number(bytes.substr(kResultAt, 4))),
                .body = bytes.substr(kHeaderSize)};

@@ -56,7 +56,7 @@ struct TokenOptions {
   std::vector<KeyFile> key_files;         // The auditor's, or those of `account`.
   std::optional<Address> account;         // If set, only its payments are decrypted.
   bool lists_unreadable = false;  // A payment that no key decrypts gets a row without an amount, instead of an error.
-  Decrypt decrypt;  // If there are keys, the caller sets this before it creates a mapper.
+  Decrypt decrypt;                // If there are keys, the caller sets this before it creates a mapper.
 
   std::string payments_table() const;
   std::string audited_table() const;  // exists only if there are keys
