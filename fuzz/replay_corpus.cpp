@@ -10,8 +10,8 @@
 #include <fstream>
 #include <iterator>
 
-#include "base/source_dir.hpp"
 #include "fuzz/memory_meter.hpp"
+#include "testing/source_dir.hpp"
 
 namespace {
 

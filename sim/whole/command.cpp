@@ -7,9 +7,9 @@
 #include <cstdio>
 #include <cstring>
 
-#include "base/catch_up_plant.hpp"
-#include "base/committee_plant.hpp"
-#include "base/rotation_plant.hpp"
+#include "computing/precompiled/governance/committee_plant.hpp"
+#include "node/failover/catch_up_plant.hpp"
+#include "protocol/rotation_plant.hpp"
 #include "sim/whole/runner.hpp"
 
 namespace hanse::whole {

@@ -10,8 +10,8 @@
 #include <nlohmann/json.hpp>
 #include <thread>
 
-#include "base/committee_plant.hpp"
-#include "base/rotation_plant.hpp"
+#include "computing/precompiled/governance/committee_plant.hpp"
+#include "protocol/rotation_plant.hpp"
 
 namespace hanse::whole {
 namespace {

@@ -5,7 +5,7 @@
 #include <gtest/gtest.h>
 
 #include "base/config_file.hpp"
-#include "base/test_savings.hpp"
+#include "testing/saved_text.hpp"
 
 namespace hanse {
 namespace {

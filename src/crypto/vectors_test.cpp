@@ -12,12 +12,12 @@
 #include <optional>
 
 #include "base/hex.hpp"
-#include "base/source_dir.hpp"
 #include "crypto/keccak.hpp"
 #include "crypto/p256.hpp"
 #include "crypto/sm2.hpp"
 #include "crypto/sm3.hpp"
 #include "crypto/suite.hpp"
+#include "testing/source_dir.hpp"
 
 namespace hanse {
 namespace {

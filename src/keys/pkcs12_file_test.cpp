@@ -5,8 +5,8 @@
 #include <gtest/gtest.h>
 
 #include "base/hex.hpp"
-#include "base/source_dir.hpp"
 #include "os/files.hpp"
+#include "testing/source_dir.hpp"
 
 namespace hanse {
 namespace {

@@ -5,10 +5,10 @@
 #include <algorithm>
 
 #include "base/hex.hpp"
-#include "base/rotation_plant.hpp"
 #include "codec/abi.hpp"
 #include "crypto/ecvrf.hpp"
 #include "protocol/bound_hash.hpp"
+#include "protocol/rotation_plant.hpp"
 
 namespace hanse {
 namespace {

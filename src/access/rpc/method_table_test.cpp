@@ -8,7 +8,7 @@
 #include <fstream>
 
 #include "access/rpc/facades.hpp"
-#include "base/source_dir.hpp"
+#include "testing/source_dir.hpp"
 
 namespace hanse::rpc {
 namespace {

@@ -9,7 +9,7 @@
 #include <fstream>
 
 #include "access/site/messages.hpp"
-#include "base/source_dir.hpp"
+#include "testing/source_dir.hpp"
 
 namespace hanse::site {
 

@@ -11,9 +11,9 @@
 #include "admin/access/policy_queries.hpp"
 #include "admin/access/test_access_chain.hpp"
 #include "admin/layout/starter_policy.hpp"
-#include "base/test_savings.hpp"
 #include "base/text_encoding.hpp"
 #include "node/journal/change_journal.hpp"
+#include "testing/saved_text.hpp"
 
 namespace hanse::admin {
 namespace {

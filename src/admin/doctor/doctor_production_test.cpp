@@ -4,10 +4,10 @@
 
 #include "admin/access/test_access_chain.hpp"
 #include "base/hex.hpp"
-#include "base/source_dir.hpp"
 #include "base/utc_time.hpp"
 #include "node/folder/encrypted_node.hpp"
 #include "node/folder/recovery/backup_series.hpp"
+#include "testing/source_dir.hpp"
 
 namespace hanse::admin {
 namespace {

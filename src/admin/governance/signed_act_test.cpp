@@ -5,8 +5,8 @@
 #include <gtest/gtest.h>
 
 #include "base/temporary_folder.hpp"
-#include "base/test_savings.hpp"
 #include "os/files.hpp"
+#include "testing/saved_text.hpp"
 
 namespace hanse::admin {
 namespace {

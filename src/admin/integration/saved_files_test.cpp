@@ -10,7 +10,6 @@
 #include "admin/layout/chain_files.hpp"
 #include "base/hex.hpp"
 #include "base/temporary_folder.hpp"
-#include "base/test_savings.hpp"
 #include "base/text_encoding.hpp"
 #include "client/requests/account_store.hpp"
 #include "client/requests/contract_code.hpp"
@@ -20,6 +19,7 @@
 #include "net/tls/tls.hpp"
 #include "os/files.hpp"
 #include "protocol/genesis.hpp"
+#include "testing/saved_text.hpp"
 
 namespace hanse::admin {
 namespace {

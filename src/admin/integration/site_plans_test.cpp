@@ -12,11 +12,11 @@
 #include "admin/layout/site_log.hpp"
 #include "admin/process/site_health.hpp"
 #include "base/temporary_folder.hpp"
-#include "base/test_savings.hpp"
 #include "crypto/x509/x509_revocation.hpp"
 #include "keys/certificate_files.hpp"
 #include "node/folder/config_edit.hpp"
 #include "os/files.hpp"
+#include "testing/saved_text.hpp"
 
 namespace hanse::admin {
 namespace {

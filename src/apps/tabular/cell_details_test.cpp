@@ -3,7 +3,7 @@
 // What a workbook says about a cell besides its value: merged ranges, uncomputed formulas and units.
 #include "apps/tabular/test_files.hpp"
 #include "apps/tabular/test_workbook.hpp"
-#include "base/source_dir.hpp"
+#include "testing/source_dir.hpp"
 
 namespace hanse::tabular {
 namespace {

@@ -2,7 +2,7 @@
 // Copyright the Hanse authors
 #include "apps/tabular/test_files.hpp"
 #include "apps/tabular/test_workbook.hpp"
-#include "base/source_dir.hpp"
+#include "testing/source_dir.hpp"
 
 namespace hanse::tabular {
 namespace {

@@ -8,11 +8,11 @@
 #include <nlohmann/json.hpp>
 
 #include "base/hex.hpp"
-#include "base/source_dir.hpp"
 #include "base/uint256.hpp"
 #include "client/requests/built_in_calls.hpp"
 #include "client/requests/contract_code.hpp"
 #include "client/requests/contract_effects.hpp"
+#include "testing/source_dir.hpp"
 
 namespace hanse::client {
 namespace {

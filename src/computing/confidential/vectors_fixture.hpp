@@ -7,8 +7,8 @@
 #include <nlohmann/json.hpp>
 
 #include "base/hex.hpp"
-#include "base/source_dir.hpp"
 #include "computing/confidential/claim.hpp"
+#include "testing/source_dir.hpp"
 
 namespace hanse::confidential {
 

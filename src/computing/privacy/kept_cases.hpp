@@ -9,7 +9,7 @@
 #include <vector>
 
 #include "base/check.hpp"
-#include "base/source_dir.hpp"
+#include "testing/source_dir.hpp"
 
 namespace hanse::privacy {
 

@@ -8,10 +8,10 @@
 #include <thread>
 
 #include "base/hex.hpp"
-#include "base/test_savings.hpp"
 #include "keys/device/device_requests.hpp"
 #include "keys/device/test_device.hpp"
 #include "os/files.hpp"
+#include "testing/saved_text.hpp"
 
 namespace hanse {
 namespace {

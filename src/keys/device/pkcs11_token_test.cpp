@@ -4,10 +4,10 @@
 
 #include <gtest/gtest.h>
 
-#include "base/test_savings.hpp"
 #include "keys/device/pkcs11_pin.hpp"
 #include "keys/device/pkcs11_test_token.hpp"
 #include "os/files.hpp"
+#include "testing/saved_text.hpp"
 
 namespace hanse {
 namespace {

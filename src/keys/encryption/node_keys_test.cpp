@@ -5,13 +5,13 @@
 #include <gtest/gtest.h>
 
 #include "base/temporary_folder.hpp"
-#include "base/test_savings.hpp"
 #include "keys/device/pkcs11_test_token.hpp"
 #include "keys/device/pkcs11_token.hpp"
 #include "keys/encryption/encrypted_pem.hpp"
 #include "keys/encryption/vault_transit.hpp"
 #include "keys/key_file.hpp"
 #include "os/files.hpp"
+#include "testing/saved_text.hpp"
 
 namespace hanse::encryption {
 namespace {

@@ -4,8 +4,8 @@
 
 #include <ranges>
 
-#include "base/catch_up_plant.hpp"
 #include "base/text_encoding.hpp"
+#include "node/failover/catch_up_plant.hpp"
 
 namespace hanse::failover {
 

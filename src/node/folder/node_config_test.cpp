@@ -6,8 +6,8 @@
 
 #include <fstream>
 
-#include "base/source_dir.hpp"
 #include "node/folder/memory_budget.hpp"
+#include "testing/source_dir.hpp"
 
 namespace hanse::node {
 namespace {

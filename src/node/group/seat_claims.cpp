@@ -3,9 +3,9 @@
 #include "node/group/seat_claims.hpp"
 
 #include "base/check.hpp"
-#include "base/rotation_plant.hpp"
 #include "node/group/peers/envelope.hpp"
 #include "protocol/rotation.hpp"
+#include "protocol/rotation_plant.hpp"
 
 namespace hanse::node {
 

@@ -8,8 +8,8 @@
 #include <nlohmann/json.hpp>
 
 #include "base/prng.hpp"
-#include "base/source_dir.hpp"
 #include "node/proof/describe_proof.hpp"
+#include "testing/source_dir.hpp"
 
 namespace hanse::proof {
 namespace {

@@ -12,9 +12,9 @@
 #include <sstream>
 
 #include "base/hex.hpp"
-#include "base/source_dir.hpp"
 #include "scheduling/ordering/pbft/new_view.hpp"
 #include "scheduling/ordering/replica.hpp"
+#include "testing/source_dir.hpp"
 
 namespace hanse::ordering {
 namespace {

@@ -13,10 +13,10 @@
 #include "access/gateway/hello.hpp"
 #include "access/rpc/process_status.hpp"
 #include "base/hex.hpp"
-#include "base/source_dir.hpp"
 #include "codec/tars.hpp"
 #include "node/archive/running_group.hpp"
 #include "node/group/peers/envelope.hpp"
+#include "testing/source_dir.hpp"
 
 namespace hanse::node {
 namespace {

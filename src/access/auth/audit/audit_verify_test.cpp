@@ -5,9 +5,9 @@
 #include <cstdlib>
 
 #include "access/auth/audit/test_audit_directory.hpp"
-#include "base/source_dir.hpp"
-#include "base/test_savings.hpp"
 #include "os/files.hpp"
+#include "testing/saved_text.hpp"
+#include "testing/source_dir.hpp"
 
 namespace hanse::auth {
 namespace {

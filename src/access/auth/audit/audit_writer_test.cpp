@@ -9,7 +9,7 @@
 #include <thread>
 
 #include "access/auth/audit/test_audit_directory.hpp"
-#include "base/test_savings.hpp"
+#include "testing/saved_text.hpp"
 
 namespace hanse::auth {
 namespace {

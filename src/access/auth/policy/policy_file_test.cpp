@@ -7,8 +7,8 @@
 #include "access/auth/policy/api_key.hpp"
 #include "base/hex.hpp"
 #include "base/temporary_folder.hpp"
-#include "base/test_savings.hpp"
 #include "os/files.hpp"
+#include "testing/saved_text.hpp"
 
 namespace hanse::auth {
 namespace {

@@ -6,7 +6,7 @@
 
 #include "access/auth/tokens/jwt.hpp"
 #include "access/auth/tokens/test_signer.hpp"
-#include "base/test_savings.hpp"
+#include "testing/saved_text.hpp"
 
 namespace hanse::auth {
 namespace {

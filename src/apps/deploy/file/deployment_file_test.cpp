@@ -4,7 +4,7 @@
 
 #include <gtest/gtest.h>
 
-#include "base/test_savings.hpp"
+#include "testing/saved_text.hpp"
 
 namespace hanse::deploy {
 namespace {

@@ -4,8 +4,8 @@
 
 #include <gtest/gtest.h>
 
-#include "base/test_savings.hpp"
 #include "base/text_encoding.hpp"
+#include "testing/saved_text.hpp"
 
 namespace hanse::deploy::page {
 namespace {

@@ -7,7 +7,7 @@
 #include "apps/deploy/plan/chain_steps.hpp"
 #include "apps/deploy/plan/test_hosts.hpp"
 #include "apps/deploy/run/organisation_directory.hpp"
-#include "base/test_savings.hpp"
+#include "testing/saved_text.hpp"
 
 namespace hanse::deploy {
 namespace {

@@ -5,8 +5,8 @@
 #include <ranges>
 
 #include "apps/deploy/plan/test_hosts.hpp"
-#include "base/source_dir.hpp"
 #include "os/files.hpp"
+#include "testing/source_dir.hpp"
 
 namespace hanse::deploy {
 namespace {

@@ -6,7 +6,7 @@
 
 #include "apps/export/mapping/group_mapper.hpp"
 #include "base/temporary_folder.hpp"
-#include "base/test_savings.hpp"
+#include "testing/saved_text.hpp"
 
 namespace hanse::exporter::mapping {
 namespace {

@@ -6,13 +6,13 @@
 #include <fstream>
 
 #include "base/hex.hpp"
-#include "base/source_dir.hpp"
 #include "codec/tars.hpp"
 #include "computing/executor/mixed_load.hpp"
 #include "computing/executor/run_parts.hpp"
 #include "computing/vm/assembler.hpp"
 #include "computing/vm/tracer.hpp"
 #include "protocol/status.hpp"
+#include "testing/source_dir.hpp"
 
 namespace hanse::executor {
 namespace {

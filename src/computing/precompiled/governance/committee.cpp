@@ -4,8 +4,8 @@
 
 #include <map>
 
-#include "base/committee_plant.hpp"
 #include "codec/tars.hpp"
+#include "computing/precompiled/governance/committee_plant.hpp"
 
 namespace hanse::precompiled {
 

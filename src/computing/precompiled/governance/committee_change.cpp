@@ -4,9 +4,9 @@
 
 #include <algorithm>
 
-#include "base/committee_plant.hpp"
 #include "base/hex.hpp"
 #include "base/released_wording.hpp"
+#include "computing/precompiled/governance/committee_plant.hpp"
 #include "computing/precompiled/governance/configuration.hpp"
 #include "computing/precompiled/governance/members.hpp"
 #include "computing/precompiled/permissions/permissions.hpp"

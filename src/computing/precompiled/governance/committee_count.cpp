@@ -4,7 +4,7 @@
 #include <algorithm>
 #include <set>
 
-#include "base/committee_plant.hpp"
+#include "computing/precompiled/governance/committee_plant.hpp"
 #include "computing/precompiled/governance/committee_proposal.hpp"
 #include "protocol/rotation.hpp"
 

@@ -4,11 +4,11 @@
 #include <algorithm>
 #include <set>
 
-#include "base/committee_plant.hpp"
 #include "base/hex.hpp"
 #include "base/released_wording.hpp"
 #include "codec/tars.hpp"
 #include "computing/precompiled/governance/committee_change.hpp"
+#include "computing/precompiled/governance/committee_plant.hpp"
 #include "protocol/rotation.hpp"
 #include "protocol/settings.hpp"
 

@@ -6,8 +6,8 @@
 #include <limits>
 #include <set>
 
-#include "base/committee_plant.hpp"
 #include "base/hex.hpp"
+#include "computing/precompiled/governance/committee_plant.hpp"
 #include "computing/precompiled/governance/members.hpp"
 #include "protocol/bound_hash.hpp"
 

@@ -2,12 +2,12 @@
 // Copyright the Hanse authors
 // WorkingSealerManager: the entrant of a rotating committee claims its seat here (protocol/rotation.hpp), and loses its
 // turn if it does not.
-#include "base/rotation_plant.hpp"
 #include "codec/tars.hpp"
 #include "computing/precompiled/governance/configuration.hpp"
 #include "computing/precompiled/precompiled.hpp"
 #include "crypto/ecvrf.hpp"
 #include "protocol/rotation.hpp"
+#include "protocol/rotation_plant.hpp"
 
 namespace hanse::precompiled {
 namespace {
