@@ -4,7 +4,7 @@
 
 #include <nlohmann/json.hpp>
 
-#include "base/clean_text.hpp"
+#include "base/display/clean_text.hpp"
 #include "base/text_encoding.hpp"
 #include "codec/json_writer.hpp"
 

@@ -7,8 +7,8 @@
 #include <algorithm>
 #include <array>
 
+#include "base/display/nearest_word.hpp"
 #include "base/lower_case.hpp"
-#include "base/nearest_word.hpp"
 #include "base/text_encoding.hpp"
 #include "bridge/hanse_bip39.h"
 

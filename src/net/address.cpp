@@ -2,9 +2,9 @@
 // Copyright the Hanse authors
 #include "net/address.hpp"
 
+#include "base/encoding/url_parts.hpp"
 #include "base/lower_case.hpp"
 #include "base/parse_int.hpp"
-#include "base/url_parts.hpp"
 
 namespace hanse::net {
 namespace {

@@ -3,7 +3,7 @@
 // What a peer sends and a disk gives back: blocks and their parts.
 #include "base/fuzz_target.hpp"
 #include "codec/tars_round_trip.hpp"
-#include "protocol/imported_block.hpp"
+#include "protocol/ethereum/imported_block.hpp"
 
 namespace hanse {
 namespace {

@@ -6,7 +6,7 @@
 
 #include "access/auth/address_range.hpp"
 #include "access/auth/policy/policy.hpp"
-#include "base/base64.hpp"
+#include "base/encoding/base64.hpp"
 #include "base/text_encoding.hpp"
 #include "net/http/origin_policy.hpp"
 #include "net/http/proxy_fields.hpp"

@@ -9,7 +9,7 @@
 #include "access/auth/address_range.hpp"
 #include "access/auth/audit/audit_search.hpp"
 #include "access/auth/policy/api_key.hpp"
-#include "base/base64.hpp"
+#include "base/encoding/base64.hpp"
 #include "base/temporary_folder.hpp"
 #include "net/tls/tls.hpp"
 #include "os/files.hpp"

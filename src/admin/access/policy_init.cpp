@@ -7,7 +7,7 @@
 #include "admin/layout/deployment_directory.hpp"
 #include "admin/layout/starter_policy.hpp"
 #include "admin/site/site_change.hpp"
-#include "base/name_list.hpp"
+#include "base/display/name_list.hpp"
 #include "node/folder/paths.hpp"
 #include "os/files.hpp"
 

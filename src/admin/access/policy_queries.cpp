@@ -8,12 +8,12 @@
 #include "access/auth/policy/decision.hpp"
 #include "access/rpc/facades.hpp"
 #include "admin/access/revocation_commands.hpp"
+#include "base/display/name_list.hpp"
+#include "base/display/nearest_word.hpp"
 #include "base/hex.hpp"
 #include "base/lower_case.hpp"
-#include "base/name_list.hpp"
-#include "base/nearest_word.hpp"
 #include "base/text_encoding.hpp"
-#include "node/folder/revocation_record.hpp"
+#include "node/folder/revocation/revocation_record.hpp"
 
 namespace hanse::admin {
 namespace {

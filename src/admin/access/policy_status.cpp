@@ -8,8 +8,8 @@
 
 #include "access/auth/policy/decision.hpp"
 #include "admin/process/node_pair.hpp"
+#include "base/display/name_list.hpp"
 #include "base/hex.hpp"
-#include "base/name_list.hpp"
 
 namespace hanse::admin {
 

@@ -11,11 +11,11 @@
 #include "admin/layout/site_addresses.hpp"
 #include "admin/process/node_pair.hpp"
 #include "base/config_file.hpp"
-#include "base/name_list.hpp"
+#include "base/display/name_list.hpp"
 #include "base/utc_time.hpp"
 #include "node/folder/certificates.hpp"
 #include "node/folder/paths.hpp"
-#include "node/folder/revocation_record.hpp"
+#include "node/folder/revocation/revocation_record.hpp"
 #include "node/group/health/expiry.hpp"
 
 namespace hanse::admin {

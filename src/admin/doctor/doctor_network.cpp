@@ -20,7 +20,7 @@
 #include "admin/process/node_client.hpp"
 #include "admin/process/node_problems.hpp"
 #include "admin/site/site_standby.hpp"
-#include "base/name_list.hpp"
+#include "base/display/name_list.hpp"
 #include "net/address.hpp"
 #include "node/folder/group_status.hpp"
 #include "server/process/stale_access.hpp"

@@ -5,8 +5,8 @@
 
 #include "admin/governance/governance.hpp"
 #include "admin/governance/group_proposal.hpp"
+#include "base/display/name_list.hpp"
 #include "base/hex.hpp"
-#include "base/name_list.hpp"
 
 namespace hanse::admin {
 namespace {

@@ -5,8 +5,8 @@
 #include <algorithm>
 #include <limits>
 
+#include "base/display/nearest_word.hpp"
 #include "base/lower_case.hpp"
-#include "base/nearest_word.hpp"
 #include "client/requests/abi_text.hpp"
 
 namespace hanse::admin {

@@ -12,7 +12,7 @@
 #include "node/folder/channel_stores.hpp"
 #include "node/folder/encrypted_node.hpp"
 #include "node/folder/group_status.hpp"
-#include "node/folder/revocation_record.hpp"
+#include "node/folder/revocation/revocation_record.hpp"
 #include "os/files.hpp"
 
 namespace hanse::admin {

@@ -4,7 +4,7 @@
 #pragma once
 
 #include "admin/layout/site_folder.hpp"
-#include "node/folder/revocations.hpp"
+#include "node/folder/revocation/revocations.hpp"
 #include "node/journal/staged_files.hpp"
 
 namespace hanse::admin {

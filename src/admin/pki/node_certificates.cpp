@@ -13,7 +13,7 @@
 #include "keys/pem_file.hpp"
 #include "net/tls/tls.hpp"
 #include "node/folder/paths.hpp"
-#include "node/folder/revocation_record.hpp"
+#include "node/folder/revocation/revocation_record.hpp"
 #include "os/files.hpp"
 
 namespace hanse::admin {

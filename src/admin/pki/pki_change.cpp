@@ -15,7 +15,7 @@
 #include "admin/pki/trust_quorum.hpp"
 #include "keys/pem_file.hpp"
 #include "node/folder/paths.hpp"
-#include "node/folder/revocation_record.hpp"
+#include "node/folder/revocation/revocation_record.hpp"
 #include "node/journal/change_journal.hpp"
 
 namespace hanse::admin {

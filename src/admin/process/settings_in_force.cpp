@@ -7,7 +7,7 @@
 #include "access/auth/policy/policy_files.hpp"
 #include "admin/layout/site_addresses.hpp"
 #include "admin/process/monitoring_client.hpp"
-#include "base/name_list.hpp"
+#include "base/display/name_list.hpp"
 #include "base/parse_int.hpp"
 #include "base/text_encoding.hpp"
 #include "server/lock/node_lock.hpp"

@@ -10,7 +10,7 @@
 #include "admin/layout/standby_files.hpp"
 #include "admin/process/node_pair.hpp"
 #include "admin/process/site_journal.hpp"
-#include "base/name_list.hpp"
+#include "base/display/name_list.hpp"
 #include "base/utc_time.hpp"
 #include "keys/certificate_files.hpp"
 #include "protocol/ports/released_messages.hpp"

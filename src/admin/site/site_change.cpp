@@ -19,7 +19,7 @@
 #include "base/text_encoding.hpp"
 #include "node/folder/paths.hpp"
 #include "node/folder/promotion.hpp"
-#include "node/folder/revocation_record.hpp"
+#include "node/folder/revocation/revocation_record.hpp"
 #include "node/journal/change_journal.hpp"
 #include "os/file_lock.hpp"
 #include "os/files.hpp"

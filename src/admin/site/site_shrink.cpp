@@ -6,7 +6,7 @@
 #include "admin/site/site_authority.hpp"
 #include "admin/site/site_standby.hpp"
 #include "base/config_file.hpp"
-#include "base/name_list.hpp"
+#include "base/display/name_list.hpp"
 #include "node/folder/config_edit.hpp"
 
 namespace hanse::admin {

@@ -8,7 +8,7 @@
 #include "admin/process/site_journal.hpp"
 #include "admin/site/site_standby.hpp"
 #include "admin/site/standby_fitness.hpp"
-#include "base/name_list.hpp"
+#include "base/display/name_list.hpp"
 #include "node/folder/promotion.hpp"
 #include "os/poll_until.hpp"
 #include "protocol/ports/released_messages.hpp"

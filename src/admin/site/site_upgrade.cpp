@@ -7,7 +7,7 @@
 #include "admin/process/site_journal.hpp"
 #include "admin/site/site_standby.hpp"
 #include "admin/site/standby_fitness.hpp"
-#include "base/name_list.hpp"
+#include "base/display/name_list.hpp"
 #include "base/text_encoding.hpp"
 
 namespace hanse::admin {

@@ -2,7 +2,7 @@
 // Copyright the Hanse authors
 #include "apps/deploy/agent/messages.hpp"
 #include "apps/deploy/file/deployment_file.hpp"
-#include "apps/deploy/plan/authority_steps.hpp"
+#include "apps/deploy/plan/steps/authority_steps.hpp"
 #include "apps/deploy/run/organisation_directory.hpp"
 #include "base/fuzz_target.hpp"
 

@@ -5,9 +5,9 @@
 #include <utility>
 
 #include "access/auth/policy/api_key.hpp"
-#include "base/name_list.hpp"
+#include "base/display/name_list.hpp"
+#include "base/display/text_table.hpp"
 #include "base/text_encoding.hpp"
-#include "base/text_table.hpp"
 #include "base/utc_time.hpp"
 #include "codec/json_writer.hpp"
 

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
 #include "admin/access/revocation_commands.hpp"
-#include "base/name_list.hpp"
-#include "base/text_table.hpp"
+#include "base/display/name_list.hpp"
+#include "base/display/text_table.hpp"
 #include "cli/access/client_output.hpp"
 #include "codec/json_writer.hpp"
 

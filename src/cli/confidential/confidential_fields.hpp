@@ -3,8 +3,8 @@
 // The output that the actions of `hanse confidential` share.
 #pragma once
 
+#include "base/display/text_table.hpp"
 #include "base/hex.hpp"
-#include "base/text_table.hpp"
 #include "base/utc_time.hpp"
 #include "cli/shell/commands.hpp"
 #include "client/confidential/token.hpp"

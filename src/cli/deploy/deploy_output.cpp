@@ -8,9 +8,9 @@
 #include <ranges>
 
 #include "apps/deploy/run/report_json.hpp"
+#include "base/display/text_table.hpp"
 #include "base/split.hpp"
 #include "base/text_encoding.hpp"
-#include "base/text_table.hpp"
 
 namespace hanse::cli {
 namespace {

@@ -9,7 +9,7 @@
 #include <cctype>
 #include <filesystem>
 
-#include "base/nearest_word.hpp"
+#include "base/display/nearest_word.hpp"
 #include "base/text_encoding.hpp"
 #include "cli/command.hpp"
 #include "cli/parser/command_table.hpp"

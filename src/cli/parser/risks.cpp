@@ -6,7 +6,7 @@
 
 #include <CLI/CLI.hpp>
 
-#include "base/shell_quote.hpp"
+#include "base/display/shell_quote.hpp"
 
 namespace hanse::cli {
 namespace {

@@ -5,7 +5,7 @@
 #include <algorithm>
 
 #include "admin/doctor/doctor_production.hpp"
-#include "base/name_list.hpp"
+#include "base/display/name_list.hpp"
 #include "codec/json_writer.hpp"
 
 namespace hanse::cli {

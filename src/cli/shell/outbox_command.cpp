@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
+#include "base/display/text_table.hpp"
 #include "base/hex.hpp"
 #include "base/text_encoding.hpp"
-#include "base/text_table.hpp"
 #include "cli/client/rpc_options.hpp"
 #include "cli/shell/commands.hpp"
 #include "client/requests/sending.hpp"

@@ -7,10 +7,10 @@
 #include <algorithm>
 #include <filesystem>
 
+#include "base/display/nearest_word.hpp"
+#include "base/encoding/url_parts.hpp"
 #include "base/hex.hpp"
-#include "base/nearest_word.hpp"
 #include "base/text_encoding.hpp"
-#include "base/url_parts.hpp"
 #include "cli/command.hpp"
 #include "client/shell/command_line.hpp"
 #include "client/shell/contract_names.hpp"

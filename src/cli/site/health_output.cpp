@@ -5,7 +5,7 @@
 #include <algorithm>
 
 #include "admin/layout/chain_files.hpp"
-#include "base/name_list.hpp"
+#include "base/display/name_list.hpp"
 #include "server/lock/node_lock.hpp"
 
 namespace hanse::cli {

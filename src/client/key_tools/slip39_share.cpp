@@ -6,7 +6,7 @@
 #include <array>
 #include <optional>
 
-#include "base/nearest_word.hpp"
+#include "base/display/nearest_word.hpp"
 #include "base/text_encoding.hpp"
 #include "client/key_tools/slip39_words.hpp"
 #include "crypto/bip39.hpp"

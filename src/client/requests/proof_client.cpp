@@ -16,7 +16,7 @@
 #include "node/proof/proof_file.hpp"
 #include "os/files.hpp"
 #include "protocol/checksum_address.hpp"
-#include "protocol/ethereum_header.hpp"
+#include "protocol/ethereum/ethereum_header.hpp"
 
 namespace hanse::client {
 namespace {

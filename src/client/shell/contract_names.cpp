@@ -6,8 +6,8 @@
 
 #include <nlohmann/json.hpp>
 
+#include "base/display/nearest_word.hpp"
 #include "base/hex.hpp"
-#include "base/nearest_word.hpp"
 #include "base/text_encoding.hpp"
 #include "client/requests/abi_text.hpp"
 #include "client/requests/contract_code.hpp"

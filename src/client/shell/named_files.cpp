@@ -5,7 +5,7 @@
 #include <algorithm>
 #include <filesystem>
 
-#include "base/nearest_word.hpp"
+#include "base/display/nearest_word.hpp"
 #include "base/text_encoding.hpp"
 #include "client/requests/account_store.hpp"
 #include "os/directories.hpp"

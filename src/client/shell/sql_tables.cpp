@@ -7,8 +7,8 @@
 #include <algorithm>
 #include <set>
 
+#include "base/display/nearest_word.hpp"
 #include "base/hex.hpp"
-#include "base/nearest_word.hpp"
 #include "base/text_encoding.hpp"
 #include "client/requests/contract_calls.hpp"
 #include "codec/abi.hpp"

@@ -8,7 +8,7 @@
 #include "computing/executor/prefetch.hpp"
 #include "computing/executor/run_transaction.hpp"
 #include "computing/precompiled/precompiled.hpp"
-#include "protocol/ethereum_header.hpp"
+#include "protocol/ethereum/ethereum_header.hpp"
 #include "storage/commitment/list_trie.hpp"
 
 namespace hanse::executor {

@@ -8,7 +8,7 @@
 #include <string>
 #include <string_view>
 
-#include "base/base64.hpp"
+#include "base/encoding/base64.hpp"
 #include "base/result.hpp"
 
 namespace hanse::privacy {

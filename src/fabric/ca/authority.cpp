@@ -2,8 +2,8 @@
 // Copyright the Hanse authors
 #include "fabric/ca/authority.hpp"
 
-#include "base/base64.hpp"
-#include "base/percent_coding.hpp"
+#include "base/encoding/base64.hpp"
+#include "base/encoding/percent_coding.hpp"
 #include "base/utc_time.hpp"
 #include "fabric/ca/call.hpp"
 

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
 // The routes revoke, gencrl and certificates.
-#include "base/base64.hpp"
+#include "base/encoding/base64.hpp"
 #include "fabric/ca/call.hpp"
 
 namespace hanse::fabric::ca {

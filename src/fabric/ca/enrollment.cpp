@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
 // The routes cainfo, enroll and reenroll.
-#include "base/base64.hpp"
+#include "base/encoding/base64.hpp"
 #include "base/split.hpp"
 #include "fabric/ca/call.hpp"
 

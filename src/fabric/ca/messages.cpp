@@ -4,8 +4,8 @@
 
 #include <charconv>
 
-#include "base/base64.hpp"
-#include "base/percent_coding.hpp"
+#include "base/encoding/base64.hpp"
+#include "base/encoding/percent_coding.hpp"
 #include "base/split.hpp"
 #include "base/utc_time.hpp"
 #include "net/http/http_message.hpp"

@@ -8,8 +8,8 @@
 
 #include <set>
 
-#include "base/base64.hpp"
 #include "base/check.hpp"
+#include "base/encoding/base64.hpp"
 #include "base/hex.hpp"
 #include "fabric/ca/call.hpp"
 #include "fabric/ca/passwords.hpp"

@@ -8,7 +8,7 @@
 #include <algorithm>
 #include <array>
 
-#include "base/base64.hpp"
+#include "base/encoding/base64.hpp"
 #include "base/hex.hpp"
 #include "base/split.hpp"
 #include "base/text_encoding.hpp"

@@ -3,7 +3,7 @@
 // For tests: a CA in a temporary directory, and a client that calls it without a socket.
 #pragma once
 
-#include "base/base64.hpp"
+#include "base/encoding/base64.hpp"
 #include "base/temporary_folder.hpp"
 #include "fabric/ca/authority.hpp"
 #include "fabric/ca/messages.hpp"

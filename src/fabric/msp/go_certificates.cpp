@@ -6,8 +6,8 @@
 
 #include <algorithm>
 
-#include "base/base64.hpp"
 #include "base/check.hpp"
+#include "base/encoding/base64.hpp"
 #include "fabric/msp/signatures.hpp"
 
 namespace hanse::fabric {

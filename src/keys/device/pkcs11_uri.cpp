@@ -8,9 +8,9 @@
 #include <ranges>
 
 #include "base/config_file.hpp"
+#include "base/encoding/percent_coding.hpp"
 #include "base/hex.hpp"
 #include "base/lower_case.hpp"
-#include "base/percent_coding.hpp"
 #include "base/text_encoding.hpp"
 
 namespace hanse {

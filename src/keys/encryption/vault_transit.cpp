@@ -7,11 +7,11 @@
 
 #include <nlohmann/json.hpp>
 
-#include "base/base64.hpp"
 #include "base/config_file.hpp"
+#include "base/encoding/base64.hpp"
+#include "base/encoding/url_parts.hpp"
 #include "base/lower_case.hpp"
 #include "base/text_encoding.hpp"
-#include "base/url_parts.hpp"
 #include "os/files.hpp"
 
 namespace hanse::encryption {

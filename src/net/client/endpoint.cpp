@@ -5,7 +5,7 @@
 #include <algorithm>
 #include <filesystem>
 
-#include "base/base64.hpp"
+#include "base/encoding/base64.hpp"
 #include "base/text_encoding.hpp"
 #include "keys/pem_file.hpp"
 #include "net/client/credential_settings.hpp"

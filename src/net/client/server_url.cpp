@@ -6,9 +6,9 @@
 
 #include <algorithm>
 
+#include "base/display/nearest_word.hpp"
+#include "base/encoding/percent_coding.hpp"
 #include "base/lower_case.hpp"
-#include "base/nearest_word.hpp"
-#include "base/percent_coding.hpp"
 #include "base/text_encoding.hpp"
 #include "net/client/credential_settings.hpp"
 #include "net/tls/tls_protocol.hpp"

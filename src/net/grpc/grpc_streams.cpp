@@ -6,9 +6,9 @@
 #include <algorithm>
 #include <charconv>
 
-#include "base/base64.hpp"
 #include "base/check.hpp"
-#include "base/percent_coding.hpp"
+#include "base/encoding/base64.hpp"
+#include "base/encoding/percent_coding.hpp"
 #include "net/grpc/grpc_connection.hpp"
 
 namespace hanse::net {

@@ -6,8 +6,8 @@
 
 #include <algorithm>
 
+#include "base/encoding/url_parts.hpp"
 #include "base/text_encoding.hpp"
-#include "base/url_parts.hpp"
 
 namespace hanse::net {
 namespace {

@@ -2,7 +2,7 @@
 // Copyright the Hanse authors
 #include "node/archive/check.hpp"
 
-#include "protocol/bloom.hpp"
+#include "protocol/ethereum/bloom.hpp"
 #include "protocol/transactions/identity.hpp"
 #include "storage/commitment/list_trie.hpp"
 #include "storage/ledger/genesis_block.hpp"

@@ -5,7 +5,7 @@
 #pragma once
 
 #include "node/archive/format.hpp"
-#include "protocol/imported_block.hpp"
+#include "protocol/ethereum/imported_block.hpp"
 #include "protocol/proof/verifier.hpp"
 
 namespace hanse::node::archive {

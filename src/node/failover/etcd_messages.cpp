@@ -6,7 +6,7 @@
 #include <charconv>
 #include <nlohmann/json.hpp>
 
-#include "base/base64.hpp"
+#include "base/encoding/base64.hpp"
 #include "base/text_encoding.hpp"
 
 namespace hanse::failover {

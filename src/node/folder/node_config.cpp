@@ -3,18 +3,18 @@
 #include "node/folder/node_config.hpp"
 
 #include "base/duration.hpp"
+#include "base/encoding/url_parts.hpp"
 #include "base/lower_case.hpp"
 #include "base/text_encoding.hpp"
-#include "base/url_parts.hpp"
 #include "node/folder/backup_settings.hpp"
 #include "node/folder/config_keys.hpp"
 #include "node/folder/group_status.hpp"
 #include "node/folder/memory_budget.hpp"
 #include "node/folder/paths.hpp"
-#include "node/folder/revocation_record.hpp"
-#include "node/folder/running_settings.hpp"
+#include "node/folder/revocation/revocation_record.hpp"
 #include "node/folder/service_config.hpp"
-#include "node/folder/shared_settings.hpp"
+#include "node/folder/settings/running_settings.hpp"
+#include "node/folder/settings/shared_settings.hpp"
 
 namespace hanse::node {
 namespace {

@@ -14,8 +14,8 @@
 #include <sstream>
 #include <thread>
 
+#include "base/display/shell_quote.hpp"
 #include "base/hex.hpp"
-#include "base/shell_quote.hpp"
 #include "codec/tars.hpp"
 #include "node/folder/open_store.hpp"
 #include "os/file_lock.hpp"

@@ -8,7 +8,7 @@
 #include "node/queries/run_anywhere.hpp"
 #include "node/queries/state_point.hpp"
 #include "node/queries/traces.hpp"
-#include "protocol/ethereum_header.hpp"
+#include "protocol/ethereum/ethereum_header.hpp"
 
 namespace hanse::node {
 namespace {

@@ -6,7 +6,7 @@
 
 #include "codec/tars.hpp"
 #include "node/queries/test_chain.hpp"
-#include "protocol/ethereum_header.hpp"
+#include "protocol/ethereum/ethereum_header.hpp"
 #include "protocol/proof/verifier.hpp"
 
 namespace hanse::node {

@@ -5,7 +5,7 @@
 #include <algorithm>
 
 #include "codec/tars.hpp"
-#include "protocol/imported_block.hpp"
+#include "protocol/ethereum/imported_block.hpp"
 #include "protocol/transactions/identity.hpp"
 #include "scheduling/ordering/kinds.hpp"
 

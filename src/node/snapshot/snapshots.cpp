@@ -6,7 +6,7 @@
 #include <limits>
 
 #include "codec/tars.hpp"
-#include "node/folder/ledger_copy.hpp"
+#include "node/folder/recovery/ledger_copy.hpp"
 #include "node/folder/store_directory.hpp"
 #include "os/directories.hpp"
 #include "os/files.hpp"

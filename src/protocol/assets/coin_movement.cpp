@@ -2,8 +2,8 @@
 // Copyright the Hanse authors
 #include "protocol/assets/coin_movement.hpp"
 
+#include "protocol/ethereum/imported_block.hpp"
 #include "protocol/genesis.hpp"
-#include "protocol/imported_block.hpp"
 
 namespace hanse {
 

@@ -6,8 +6,8 @@
 
 #include "codec/rlp.hpp"
 #include "protocol/bound_hash.hpp"
-#include "protocol/ethereum_header.hpp"
-#include "protocol/imported_block.hpp"
+#include "protocol/ethereum/ethereum_header.hpp"
+#include "protocol/ethereum/imported_block.hpp"
 
 namespace hanse::proof {
 namespace {

@@ -9,10 +9,10 @@
 
 #include "access/auth/gate.hpp"
 #include "access/auth/policy/policy_file.hpp"
-#include "base/name_list.hpp"
+#include "base/display/name_list.hpp"
 #include "crypto/tokens.hpp"
 #include "net/tls/tls.hpp"
-#include "node/folder/running_settings.hpp"
+#include "node/folder/settings/running_settings.hpp"
 #include "os/files.hpp"
 #include "server/console/api.hpp"
 #include "server/console/page_files.hpp"

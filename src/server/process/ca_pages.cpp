@@ -4,7 +4,7 @@
 
 #include <filesystem>
 
-#include "base/base64.hpp"
+#include "base/encoding/base64.hpp"
 #include "base/split.hpp"
 #include "base/text_encoding.hpp"
 #include "fabric/ca/authority.hpp"

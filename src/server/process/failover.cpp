@@ -17,7 +17,7 @@
 #include "node/folder/open_store.hpp"
 #include "node/folder/promotion.hpp"
 #include "node/folder/replaced_stores.hpp"
-#include "node/folder/settings_sync.hpp"
+#include "node/folder/settings/settings_sync.hpp"
 #include "os/poll_until.hpp"
 #include "server/console/shared_data.hpp"
 #include "server/process/channel_replicas.hpp"

@@ -10,7 +10,7 @@
 #include "access/site/messages.hpp"
 #include "access/site/service.hpp"
 #include "node/folder/node_config.hpp"
-#include "node/folder/revocations.hpp"
+#include "node/folder/revocation/revocations.hpp"
 
 namespace hanse::node {
 

@@ -11,7 +11,7 @@
 #include "node/development/development.hpp"
 #include "node/executors/executors.hpp"
 #include "node/folder/group_status.hpp"
-#include "node/folder/running_settings.hpp"
+#include "node/folder/settings/running_settings.hpp"
 #include "node/runtime/threads.hpp"
 #include "server/console/console.hpp"
 #include "server/console/methods.hpp"

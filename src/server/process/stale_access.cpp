@@ -5,7 +5,7 @@
 #include <algorithm>
 #include <filesystem>
 
-#include "base/name_list.hpp"
+#include "base/display/name_list.hpp"
 #include "base/split.hpp"
 #include "base/text_encoding.hpp"
 #include "os/files.hpp"

@@ -5,8 +5,8 @@
 #include "computing/precompiled/permissions/sender_rules.hpp"
 #include "protocol/contract_path.hpp"
 #include "protocol/created_address.hpp"
-#include "protocol/ethereum_header.hpp"
-#include "protocol/imported_block.hpp"
+#include "protocol/ethereum/ethereum_header.hpp"
+#include "protocol/ethereum/imported_block.hpp"
 #include "protocol/status.hpp"
 #include "storage/commitment/list_trie.hpp"
 

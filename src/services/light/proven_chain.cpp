@@ -7,8 +7,8 @@
 #include "codec/tars.hpp"
 #include "node/proof/describe_proof.hpp"
 #include "node/proof/proof_file.hpp"
-#include "protocol/ethereum_header.hpp"
-#include "protocol/imported_block.hpp"
+#include "protocol/ethereum/ethereum_header.hpp"
+#include "protocol/ethereum/imported_block.hpp"
 #include "services/light/upstream_answer.hpp"
 #include "storage/ledger/genesis_block.hpp"
 

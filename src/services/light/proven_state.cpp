@@ -4,7 +4,7 @@
 
 #include "base/check.hpp"
 #include "codec/tars.hpp"
-#include "protocol/ethereum_header.hpp"
+#include "protocol/ethereum/ethereum_header.hpp"
 
 namespace hanse::light {
 

@@ -5,7 +5,7 @@
 #include "access/rpc/web3/errors.hpp"
 #include "access/rpc/web3/handlers.hpp"
 #include "access/rpc/web3/shapes.hpp"
-#include "protocol/ethereum_header.hpp"
+#include "protocol/ethereum/ethereum_header.hpp"
 #include "services/light/methods.hpp"
 #include "services/light/proven_state.hpp"
 #include "services/light/run_call.hpp"

@@ -4,7 +4,7 @@
 
 #include "base/check.hpp"
 #include "codec/rlp.hpp"
-#include "protocol/ethereum_header.hpp"
+#include "protocol/ethereum/ethereum_header.hpp"
 #include "storage/commitment/hash_plan.hpp"
 
 namespace hanse::commitment {

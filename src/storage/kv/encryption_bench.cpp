@@ -9,7 +9,7 @@
 
 #include "base/prng.hpp"
 #include "base/temporary_folder.hpp"
-#include "storage/kv/rocksdb/test_encryption.hpp"
+#include "storage/kv/rocksdb/encryption/test_encryption.hpp"
 
 namespace hanse::kv {
 namespace {

@@ -14,7 +14,7 @@ constexpr std::uint32_t kPackedFormatVersion = 6;  // the same, from a store's f
 constexpr std::uint32_t kPartialCheckpointFormatVersion = 7;
 // Format 6 in an orderer's database that has imported blocks (fabric/consenter/block_import.hpp).
 constexpr std::uint32_t kImportedBlocksFormatVersion = 8;
-// Format 7 in the ledger of a group whose genesis follows imported blocks (protocol/imported_block.hpp).
+// Format 7 in the ledger of a group whose genesis follows imported blocks (protocol/ethereum/imported_block.hpp).
 constexpr std::uint32_t kImportedHistoryFormatVersion = 9;
 constexpr std::uint8_t kFormatTag = 0xff;  // the row's key; it begins only keys that describe one copy of a store
 

@@ -8,8 +8,8 @@
 #include <cstdlib>
 
 #include "storage/commitment/test_state.hpp"
+#include "storage/kv/rocksdb/encryption/test_encryption.hpp"
 #include "storage/kv/rocksdb/failing_disk.hpp"
-#include "storage/kv/rocksdb/test_encryption.hpp"
 #include "storage/ledger/test_block.hpp"
 
 namespace hanse::ledger {

@@ -6,7 +6,7 @@
 
 #include "base/hex.hpp"
 #include "codec/tars.hpp"
-#include "protocol/ethereum_header.hpp"
+#include "protocol/ethereum/ethereum_header.hpp"
 #include "storage/ledger/genesis_block.hpp"
 #include "storage/ledger/proposed_rows.hpp"
 #include "storage/ledger/run_rows.hpp"

@@ -9,7 +9,7 @@
 // Ethereum's leaf. No other account may have the hash of empty code: an account without code has no code hash.
 #pragma once
 
-#include "protocol/imported_block.hpp"
+#include "protocol/ethereum/imported_block.hpp"
 #include "storage/ledger/ledger_view.hpp"
 #include "storage/ledger/trie_rows.hpp"
 

@@ -5,7 +5,7 @@
 #include <gtest/gtest.h>
 
 #include "base/temporary_folder.hpp"
-#include "protocol/ethereum_header.hpp"
+#include "protocol/ethereum/ethereum_header.hpp"
 #include "storage/commitment/reference_trie.hpp"
 #include "storage/ledger/test_block.hpp"
 #include "storage/ledger/test_history.hpp"

@@ -3,7 +3,7 @@
 #include "storage/ledger/ledger_view.hpp"
 
 #include "codec/tars.hpp"
-#include "protocol/ethereum_header.hpp"
+#include "protocol/ethereum/ethereum_header.hpp"
 #include "protocol/ports/released_messages.hpp"
 #include "storage/commitment/cached_state.hpp"
 #include "storage/ledger/trie_rows.hpp"

@@ -37,7 +37,7 @@ class LedgerView final : public state::StateReader {
   const GroupConfig& config() const { return *config_; }              // of the epoch of head().number + 1
   const std::shared_ptr<const GroupConfig>& shared_config() const { return config_; }
 
-  // The blocks below this number are imported (protocol/imported_block.hpp). It is 0 if there are none.
+  // The blocks below this number are imported (protocol/ethereum/imported_block.hpp). It is 0 if there are none.
   BlockNumber genesis_number() const { return head_.genesis_number; }
   // Fails with not_supported while the node waits for a snapshot of the imported state. So does each read of the state.
   Result<void> has_state() const;
@@ -45,7 +45,7 @@ class LedgerView final : public state::StateReader {
   struct HashedHeader { BlockHeader header; Hash hash; std::size_t size = 0; };
   Result<HashedHeader> header(BlockNumber number) const;              // not_found
   Result<Hash> header_hash(BlockNumber number) const;                 // not_found
-  Result<Hash> web3_hash(BlockNumber number) const;                   // not_found; protocol/ethereum_header.hpp
+  Result<Hash> web3_hash(BlockNumber number) const;  // not_found; protocol/ethereum/ethereum_header.hpp
   Result<BlockNumber> number_of(const Hash& header_hash) const;       // by either hash; not_found
   Result<ProposalHead> proposal_head(BlockNumber number) const;       // empty for genesis
   Result<Proposal> proposal(BlockNumber number) const;                // the same

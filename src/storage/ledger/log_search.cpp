@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
 // Logs of a range of blocks: from the sections of the log index, and from the filters of blocks that are in none yet.
-#include "protocol/ethereum_header.hpp"
+#include "protocol/ethereum/ethereum_header.hpp"
 #include "protocol/ports/log_match.hpp"
 #include "storage/ledger/ledger_view.hpp"
 #include "storage/ledger/log_filter.hpp"

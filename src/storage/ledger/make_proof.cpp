@@ -3,8 +3,8 @@
 #include "storage/ledger/make_proof.hpp"
 
 #include "codec/tars.hpp"
-#include "protocol/bloom.hpp"
-#include "protocol/imported_block.hpp"
+#include "protocol/ethereum/bloom.hpp"
+#include "protocol/ethereum/imported_block.hpp"
 #include "protocol/ports/released_messages.hpp"
 #include "storage/commitment/list_trie.hpp"
 #include "storage/ledger/state_history.hpp"

@@ -7,7 +7,7 @@
 
 #include "base/check.hpp"
 #include "codec/tars.hpp"
-#include "protocol/ethereum_header.hpp"
+#include "protocol/ethereum/ethereum_header.hpp"
 #include "storage/kv/format.hpp"
 
 namespace hanse::ledger {

@@ -4,7 +4,7 @@
 
 #include "base/hex.hpp"
 #include "codec/tars.hpp"
-#include "protocol/ethereum_header.hpp"
+#include "protocol/ethereum/ethereum_header.hpp"
 #include "storage/commitment/trie_part.hpp"
 
 namespace hanse::ledger {

@@ -6,7 +6,7 @@
 #include <algorithm>
 #include <optional>
 
-#include "base/base64.hpp"
+#include "base/encoding/base64.hpp"
 
 namespace hanse::auth {
 

@@ -6,8 +6,8 @@
 
 #include "access/auth/tokens/json_document.hpp"
 #include "access/auth/tokens/uri.hpp"
+#include "base/encoding/url_parts.hpp"
 #include "base/text_encoding.hpp"
-#include "base/url_parts.hpp"
 #include "os/transfer.hpp"
 
 namespace hanse::auth {

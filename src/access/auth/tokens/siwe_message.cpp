@@ -5,10 +5,10 @@
 #include <algorithm>
 
 #include "access/auth/tokens/uri.hpp"
+#include "base/encoding/url_parts.hpp"
 #include "base/hex.hpp"
 #include "base/parse_int.hpp"
 #include "base/text_encoding.hpp"
-#include "base/url_parts.hpp"
 #include "base/utc_time.hpp"
 #include "protocol/checksum_address.hpp"
 

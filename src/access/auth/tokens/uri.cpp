@@ -6,9 +6,9 @@
 
 #include <algorithm>
 
+#include "base/encoding/url_parts.hpp"
 #include "base/lower_case.hpp"
 #include "base/parse_int.hpp"
-#include "base/url_parts.hpp"
 #include "net/address.hpp"
 #include "net/client/server_url.hpp"
 

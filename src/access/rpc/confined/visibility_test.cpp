@@ -6,7 +6,7 @@
 
 #include "access/rpc/test_node.hpp"
 #include "codec/tars.hpp"
-#include "protocol/ethereum_header.hpp"
+#include "protocol/ethereum/ethereum_header.hpp"
 
 namespace hanse::rpc::confined {
 namespace {

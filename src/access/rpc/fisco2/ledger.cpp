@@ -8,7 +8,7 @@
 #include "access/rpc/fisco/group_news.hpp"
 #include "access/rpc/fisco2/handlers.hpp"
 #include "access/rpc/fisco2/shapes.hpp"
-#include "base/base64.hpp"
+#include "base/encoding/base64.hpp"
 #include "base/parse_int.hpp"
 
 namespace hanse::rpc::fisco2 {

@@ -6,7 +6,7 @@
 
 #include "access/rpc/answer.hpp"
 #include "codec/json_writer.hpp"
-#include "protocol/bloom.hpp"
+#include "protocol/ethereum/bloom.hpp"
 #include "protocol/ports/block_requests.hpp"
 
 namespace hanse::rpc::fisco2 {

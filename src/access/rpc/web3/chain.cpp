@@ -6,8 +6,8 @@
 #include "access/rpc/web3/errors.hpp"
 #include "access/rpc/web3/handlers.hpp"
 #include "codec/json_writer.hpp"
-#include "protocol/ethereum_header.hpp"
-#include "protocol/ethereum_precompiles.hpp"
+#include "protocol/ethereum/ethereum_header.hpp"
+#include "protocol/ethereum/ethereum_precompiles.hpp"
 
 namespace hanse::rpc::web3 {
 namespace {

@@ -3,7 +3,7 @@
 // The bulk read of `hanse export` (docs/internals/wire.md §10).
 #include "access/rpc/continuation.hpp"
 #include "access/rpc/web3/handlers.hpp"
-#include "base/base64.hpp"
+#include "base/encoding/base64.hpp"
 
 namespace hanse::rpc::web3 {
 namespace {

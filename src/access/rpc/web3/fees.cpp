@@ -6,8 +6,8 @@
 #include "access/rpc/web3/errors.hpp"
 #include "access/rpc/web3/handlers.hpp"
 #include "access/rpc/web3/whole_block.hpp"
-#include "protocol/ethereum_header.hpp"
-#include "protocol/imported_block.hpp"
+#include "protocol/ethereum/ethereum_header.hpp"
+#include "protocol/ethereum/imported_block.hpp"
 
 namespace hanse::rpc::web3 {
 namespace {

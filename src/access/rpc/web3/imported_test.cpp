@@ -8,7 +8,7 @@
 #include "access/rpc/confined/visibility.hpp"
 #include "access/rpc/web3/shapes.hpp"
 #include "codec/rlp.hpp"
-#include "protocol/imported_block.hpp"
+#include "protocol/ethereum/imported_block.hpp"
 
 namespace hanse::rpc::web3 {
 namespace {

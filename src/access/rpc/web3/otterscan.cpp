@@ -6,7 +6,7 @@
 #include "access/rpc/web3/errors.hpp"
 #include "access/rpc/web3/handlers.hpp"
 #include "access/rpc/web3/whole_block.hpp"
-#include "protocol/imported_block.hpp"
+#include "protocol/ethereum/imported_block.hpp"
 
 namespace hanse::rpc::web3 {
 namespace {

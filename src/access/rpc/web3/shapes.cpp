@@ -6,7 +6,7 @@
 #include "base/hex.hpp"
 #include "codec/rlp.hpp"
 #include "protocol/created_address.hpp"
-#include "protocol/imported_block.hpp"
+#include "protocol/ethereum/imported_block.hpp"
 #include "protocol/transactions/web3_transaction.hpp"
 
 namespace hanse::rpc::web3 {

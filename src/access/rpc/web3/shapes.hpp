@@ -5,7 +5,7 @@
 #pragma once
 
 #include "codec/json_writer.hpp"
-#include "protocol/ethereum_header.hpp"
+#include "protocol/ethereum/ethereum_header.hpp"
 #include "protocol/ports/node_port.hpp"
 
 namespace hanse::rpc::web3 {

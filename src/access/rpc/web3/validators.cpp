@@ -9,8 +9,8 @@
 #include "access/rpc/web3/handlers.hpp"
 #include "base/hex.hpp"
 #include "codec/json_writer.hpp"
-#include "protocol/ethereum_header.hpp"
-#include "protocol/imported_block.hpp"
+#include "protocol/ethereum/ethereum_header.hpp"
+#include "protocol/ethereum/imported_block.hpp"
 
 namespace hanse::rpc::web3 {
 namespace {

@@ -6,7 +6,7 @@
 #include "access/rpc/continuation.hpp"
 #include "access/rpc/method.hpp"
 #include "access/rpc/web3/errors.hpp"
-#include "protocol/imported_block.hpp"
+#include "protocol/ethereum/imported_block.hpp"
 
 namespace hanse::rpc::web3 {
 namespace {

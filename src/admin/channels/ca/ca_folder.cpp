@@ -6,9 +6,9 @@
 
 #include "admin/channels/ca/ca_replies.hpp"
 #include "admin/pki/clock_check.hpp"
-#include "base/base64.hpp"
+#include "base/encoding/base64.hpp"
+#include "base/encoding/url_parts.hpp"
 #include "base/text_encoding.hpp"
-#include "base/url_parts.hpp"
 #include "base/utc_time.hpp"
 #include "crypto/x509/x509_keys.hpp"
 #include "fabric/ca/authority.hpp"

@@ -6,7 +6,7 @@
 #include <nlohmann/json.hpp>
 
 #include "admin/pki/clock_check.hpp"
-#include "base/percent_coding.hpp"
+#include "base/encoding/percent_coding.hpp"
 #include "base/text_encoding.hpp"
 #include "base/utc_time.hpp"
 #include "fabric/ca/server.hpp"

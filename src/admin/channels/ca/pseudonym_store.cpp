@@ -5,9 +5,9 @@
 #include <map>
 
 #include "admin/channels/ca/ca_replies.hpp"
-#include "base/base64.hpp"
+#include "base/encoding/base64.hpp"
+#include "base/encoding/url_parts.hpp"
 #include "base/text_encoding.hpp"
-#include "base/url_parts.hpp"
 #include "crypto/x509/x509_keys.hpp"
 #include "fabric/ca/passwords.hpp"
 #include "fabric/msp/msp_folder.hpp"

@@ -5,7 +5,7 @@
 #include "admin/channels/provisioning.hpp"
 #include "apps/deploy/agent/host_layout.hpp"
 #include "apps/deploy/agent/observation.hpp"
-#include "base/base64.hpp"
+#include "base/encoding/base64.hpp"
 #include "node/folder/paths.hpp"
 #include "node/journal/staged_files.hpp"
 #include "os/files.hpp"

@@ -13,11 +13,11 @@
 #include "apps/deploy/agent/systemd.hpp"
 #include "apps/deploy/file/deployment.hpp"
 #include "apps/deploy/file/section.hpp"
-#include "base/base64.hpp"
+#include "base/encoding/base64.hpp"
 #include "base/utc_time.hpp"
 #include "node/folder/paths.hpp"
 #include "node/folder/promotion.hpp"
-#include "node/folder/revocation_record.hpp"
+#include "node/folder/revocation/revocation_record.hpp"
 #include "node/journal/staged_files.hpp"
 #include "os/files.hpp"
 

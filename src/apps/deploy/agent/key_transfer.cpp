@@ -6,7 +6,7 @@
 
 #include "admin/chain/encryption.hpp"
 #include "apps/deploy/agent/key_protection.hpp"
-#include "base/base64.hpp"
+#include "base/encoding/base64.hpp"
 #include "base/hex.hpp"
 #include "crypto/x509/x509_text.hpp"
 #include "keys/device/device_key.hpp"

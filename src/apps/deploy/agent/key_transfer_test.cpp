@@ -5,7 +5,7 @@
 #include <gtest/gtest.h>
 
 #include "apps/deploy/agent/key_protection.hpp"
-#include "base/base64.hpp"
+#include "base/encoding/base64.hpp"
 #include "base/hex.hpp"
 #include "keys/device/pkcs11_test_token.hpp"
 #include "keys/encryption/encrypted_pem.hpp"

@@ -22,7 +22,7 @@
 #include "os/transfer.hpp"
 #include "server/lock/node_lock.hpp"
 #include "storage/kv/format.hpp"
-#include "storage/kv/rocksdb/encrypted_folder.hpp"
+#include "storage/kv/rocksdb/encryption/encrypted_folder.hpp"
 
 namespace hanse::deploy {
 namespace {

@@ -3,7 +3,7 @@
 #include <algorithm>
 
 #include "apps/deploy/check/survey.hpp"
-#include "base/name_list.hpp"
+#include "base/display/name_list.hpp"
 #include "net/address.hpp"
 #include "node/folder/node_config.hpp"
 

@@ -6,8 +6,8 @@
 #include <array>
 #include <ranges>
 
+#include "base/display/name_list.hpp"
 #include "base/lower_case.hpp"
-#include "base/name_list.hpp"
 #include "base/parse_int.hpp"
 #include "base/text_encoding.hpp"
 #include "base/utc_time.hpp"

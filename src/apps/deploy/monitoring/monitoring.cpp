@@ -7,7 +7,7 @@
 
 #include "apps/deploy/agent/host_layout.hpp"
 #include "apps/deploy/check/survey.hpp"
-#include "base/name_list.hpp"
+#include "base/display/name_list.hpp"
 #include "codec/json_writer.hpp"
 #include "net/address.hpp"
 #include "net/client/server_url.hpp"

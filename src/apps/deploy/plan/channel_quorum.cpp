@@ -5,7 +5,7 @@
 #include <algorithm>
 
 #include "apps/deploy/file/fabric_layout.hpp"
-#include "base/base64.hpp"
+#include "base/encoding/base64.hpp"
 
 namespace hanse::deploy {
 namespace {

@@ -8,9 +8,9 @@
 
 #include "admin/pki/certificate_files.hpp"
 #include "apps/deploy/file/fabric_layout.hpp"
-#include "apps/deploy/plan/authority_steps.hpp"
 #include "apps/deploy/plan/revocations.hpp"
-#include "apps/deploy/plan/site_steps.hpp"
+#include "apps/deploy/plan/steps/authority_steps.hpp"
+#include "apps/deploy/plan/steps/site_steps.hpp"
 #include "apps/deploy/plan/unlisted_work.hpp"
 #include "base/config_file.hpp"
 #include "base/config_list.hpp"

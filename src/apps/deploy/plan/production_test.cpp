@@ -4,7 +4,7 @@
 
 #include "admin/governance/group_proposal.hpp"
 #include "apps/deploy/agent/node_queries.hpp"
-#include "apps/deploy/plan/authority_steps.hpp"
+#include "apps/deploy/plan/steps/authority_steps.hpp"
 #include "apps/deploy/plan/test_hosts.hpp"
 #include "apps/deploy/run/organisation_directory.hpp"
 #include "node/folder/config_edit.hpp"

@@ -12,7 +12,7 @@
 #include "crypto/x509/x509_revocation.hpp"
 #include "node/folder/config_edit.hpp"
 #include "node/folder/node_config.hpp"
-#include "node/folder/revocation_record.hpp"
+#include "node/folder/revocation/revocation_record.hpp"
 
 namespace hanse::deploy {
 namespace {

@@ -10,7 +10,7 @@
 #include "apps/deploy/plan/test_hosts.hpp"
 #include "apps/deploy/run/organisation_directory.hpp"
 #include "apps/deploy/run/step_runner.hpp"
-#include "base/base64.hpp"
+#include "base/encoding/base64.hpp"
 
 namespace hanse::deploy {
 

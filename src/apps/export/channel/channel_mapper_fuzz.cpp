@@ -5,7 +5,7 @@
 #include "apps/export/channel/test_blocks.hpp"
 #include "apps/export/model/values.hpp"
 #include "base/check.hpp"
-#include "base/clean_text.hpp"
+#include "base/display/clean_text.hpp"
 #include "base/fuzz_target.hpp"
 
 namespace hanse::exporter {

@@ -6,7 +6,7 @@
 
 #include "apps/export/channel/portable_json.hpp"
 #include "apps/export/model/values.hpp"
-#include "base/clean_text.hpp"
+#include "base/display/clean_text.hpp"
 #include "base/hex.hpp"
 #include "codec/json_writer.hpp"
 

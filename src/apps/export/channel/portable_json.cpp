@@ -6,7 +6,7 @@
 #include <set>
 
 #include "apps/export/model/values.hpp"
-#include "base/clean_text.hpp"
+#include "base/display/clean_text.hpp"
 
 namespace hanse::exporter {
 namespace {

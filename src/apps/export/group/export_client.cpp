@@ -5,7 +5,7 @@
 #include "access/rpc/answer.hpp"
 #include "access/sdk/jsonrpc_text.hpp"
 #include "access/sdk/transport.hpp"
-#include "base/base64.hpp"
+#include "base/encoding/base64.hpp"
 #include "base/text_encoding.hpp"
 #include "codec/json_writer.hpp"
 

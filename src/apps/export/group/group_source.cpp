@@ -6,9 +6,9 @@
 
 #include "apps/export/group/export_client.hpp"
 #include "apps/export/group/sources.hpp"
-#include "base/url_parts.hpp"
+#include "base/encoding/url_parts.hpp"
 #include "net/client/credential_settings.hpp"
-#include "protocol/ethereum_header.hpp"
+#include "protocol/ethereum/ethereum_header.hpp"
 
 namespace hanse::exporter {
 

@@ -3,7 +3,7 @@
 // Reads blocks from a running node, and trusts it for senders and hashes.
 #include "apps/export/group/export_client.hpp"
 #include "apps/export/group/sources.hpp"
-#include "protocol/imported_block.hpp"
+#include "protocol/ethereum/imported_block.hpp"
 
 namespace hanse::exporter {
 namespace {

@@ -3,7 +3,7 @@
 #include "apps/export/group/user_table_rows.hpp"
 
 #include "apps/export/model/values.hpp"
-#include "base/clean_text.hpp"
+#include "base/display/clean_text.hpp"
 #include "base/hex.hpp"
 #include "codec/json_writer.hpp"
 

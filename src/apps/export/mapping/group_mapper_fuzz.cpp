@@ -4,7 +4,7 @@
 
 #include "apps/export/mapping/test_chain.hpp"
 #include "apps/export/model/values.hpp"
-#include "base/clean_text.hpp"
+#include "base/display/clean_text.hpp"
 #include "base/fuzz_target.hpp"
 #include "codec/abi_json.hpp"
 

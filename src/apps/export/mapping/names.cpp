@@ -6,7 +6,7 @@
 
 #include "apps/export/model/table.hpp"
 #include "apps/export/model/values.hpp"
-#include "base/clean_text.hpp"
+#include "base/display/clean_text.hpp"
 #include "base/hex.hpp"
 #include "crypto/suite.hpp"
 

@@ -4,7 +4,7 @@
 
 #include "apps/export/model/values.hpp"
 #include "base/check.hpp"
-#include "base/clean_text.hpp"
+#include "base/display/clean_text.hpp"
 #include "codec/json_writer.hpp"
 
 namespace hanse::exporter::mapping {

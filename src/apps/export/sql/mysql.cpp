@@ -14,7 +14,7 @@
 #include "apps/export/sql/connection.hpp"
 #include "apps/export/sql/mysql_format.hpp"
 #include "apps/export/sql/statements.hpp"
-#include "base/percent_coding.hpp"
+#include "base/encoding/percent_coding.hpp"
 #include "os/shared_library.hpp"
 
 namespace hanse::exporter::sql {

@@ -6,8 +6,8 @@
 #include <ctime>
 
 #include "apps/export/streams/setting_lines.hpp"
-#include "base/base64.hpp"
 #include "base/bytes.hpp"
+#include "base/encoding/base64.hpp"
 #include "crypto/tokens.hpp"
 #include "os/files.hpp"
 #include "os/transfer.hpp"

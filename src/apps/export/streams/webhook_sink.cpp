@@ -8,9 +8,9 @@
 #include "apps/export/streams/manifest.hpp"
 #include "apps/export/streams/row_text.hpp"
 #include "apps/export/streams/webhook_endpoint.hpp"
+#include "base/encoding/url_parts.hpp"
 #include "base/hex.hpp"
 #include "base/text_encoding.hpp"
-#include "base/url_parts.hpp"
 #include "crypto/suite.hpp"
 
 namespace hanse::exporter {

@@ -9,7 +9,7 @@
 #include "computing/precompiled/precompiled.hpp"
 #include "computing/precompiled/tables/table_rows.hpp"
 #include "computing/vm/opcodes.hpp"
-#include "protocol/ethereum_precompiles.hpp"
+#include "protocol/ethereum/ethereum_precompiles.hpp"
 #include "protocol/proof/trie_nodes.hpp"
 
 namespace hanse::handover {

@@ -4,7 +4,7 @@
 #pragma once
 
 #include "apps/migration/replay/chain_config.hpp"
-#include "protocol/imported_block.hpp"
+#include "protocol/ethereum/imported_block.hpp"
 #include "storage/state/state.hpp"
 
 namespace hanse::replay {

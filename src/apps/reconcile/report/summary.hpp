@@ -5,7 +5,7 @@
 
 #include "apps/reconcile/accounts/history.hpp"
 #include "apps/reconcile/report/bridge.hpp"
-#include "base/text_table.hpp"
+#include "base/display/text_table.hpp"
 
 namespace hanse::reconcile {
 

@@ -5,7 +5,7 @@
 #include <simdjson.h>
 
 #include "apps/export/model/values.hpp"
-#include "base/clean_text.hpp"
+#include "base/display/clean_text.hpp"
 #include "base/hex.hpp"
 #include "base/lower_case.hpp"
 #include "base/text_encoding.hpp"

@@ -8,7 +8,7 @@
 #include "computing/precompiled/permissions/sender_rules.hpp"
 #include "computing/tracing/names.hpp"
 #include "protocol/checksum_address.hpp"
-#include "protocol/ethereum_precompiles.hpp"
+#include "protocol/ethereum/ethereum_precompiles.hpp"
 #include "protocol/limits.hpp"
 #include "protocol/wasm_code.hpp"
 

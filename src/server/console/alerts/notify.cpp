@@ -4,9 +4,9 @@
 
 #include <fmt/chrono.h>
 
-#include "base/base64.hpp"
+#include "base/encoding/base64.hpp"
+#include "base/encoding/percent_coding.hpp"
 #include "base/hex.hpp"
-#include "base/percent_coding.hpp"
 #include "base/split.hpp"
 #include "base/text_encoding.hpp"
 #include "crypto/tokens.hpp"

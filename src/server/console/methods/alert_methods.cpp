@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
+#include "base/encoding/url_parts.hpp"
 #include "base/text_encoding.hpp"
-#include "base/url_parts.hpp"
 #include "server/console/methods.hpp"
 
 namespace hanse::console {

@@ -6,8 +6,8 @@
 #include "access/rpc/facades.hpp"
 #include "base/lower_case.hpp"
 #include "protocol/checksum_address.hpp"
-#include "protocol/ethereum_header.hpp"
-#include "protocol/imported_block.hpp"
+#include "protocol/ethereum/ethereum_header.hpp"
+#include "protocol/ethereum/imported_block.hpp"
 #include "protocol/settings.hpp"
 #include "server/console/methods.hpp"
 

@@ -4,7 +4,7 @@
 #include <filesystem>
 #include <fstream>
 
-#include "base/base64.hpp"
+#include "base/encoding/base64.hpp"
 #include "base/text_encoding.hpp"
 #include "net/address.hpp"
 #include "net/client/server_url.hpp"

@@ -8,9 +8,9 @@
 
 #include "access/auth/tokens/discovery.hpp"
 #include "base/config_section.hpp"
+#include "base/encoding/url_parts.hpp"
 #include "base/lower_case.hpp"
 #include "base/text_encoding.hpp"
-#include "base/url_parts.hpp"
 #include "net/address.hpp"
 #include "server/console/sign_in/ldap_text.hpp"
 #include "server/console/users.hpp"

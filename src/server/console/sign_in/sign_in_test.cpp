@@ -4,7 +4,7 @@
 
 #include <gtest/gtest.h>
 
-#include "base/base64.hpp"
+#include "base/encoding/base64.hpp"
 #include "base/temporary_folder.hpp"
 #include "os/files.hpp"
 #include "server/console/arguments.hpp"

@@ -5,7 +5,7 @@
 
 #include <filesystem>
 
-#include "base/base64.hpp"
+#include "base/encoding/base64.hpp"
 #include "os/own_program.hpp"
 #include "server/console/methods.hpp"
 #include "server/console/tasks/task.hpp"

@@ -11,7 +11,7 @@
 #include <vector>
 
 #include "os/directories.hpp"
-#include "storage/kv/rocksdb/encrypted_files.hpp"
+#include "storage/kv/rocksdb/encryption/encrypted_files.hpp"
 
 namespace hanse::kv {
 namespace {

@@ -10,7 +10,7 @@
 #include "os/files.hpp"
 #include "storage/kv/access_check.hpp"
 #include "storage/kv/rocksdb/diagnosis.hpp"
-#include "storage/kv/rocksdb/encrypted_files.hpp"
+#include "storage/kv/rocksdb/encryption/encrypted_files.hpp"
 #include "storage/kv/rocksdb/rocks_store.hpp"
 #include "storage/kv/verify_store.hpp"
 

@@ -21,7 +21,7 @@
 #include "storage/kv/rocksdb/compaction_room.hpp"
 #include "storage/kv/rocksdb/dated_rows.hpp"
 #include "storage/kv/rocksdb/diagnosis.hpp"
-#include "storage/kv/rocksdb/encrypted_files.hpp"
+#include "storage/kv/rocksdb/encryption/encrypted_files.hpp"
 #include "storage/kv/rocksdb/families.hpp"
 #include "storage/kv/rocksdb/hashed_rows.hpp"
 #include "storage/kv/rocksdb/live_copy.hpp"

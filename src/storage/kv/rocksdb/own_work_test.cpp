@@ -6,8 +6,8 @@
 
 #include <cstdlib>
 
+#include "storage/kv/rocksdb/encryption/test_encryption.hpp"
 #include "storage/kv/rocksdb/failing_disk.hpp"
-#include "storage/kv/rocksdb/test_encryption.hpp"
 
 namespace hanse::kv {
 namespace {
