@@ -21,7 +21,7 @@ const kAlgorithms = [
   { title: 'Big numbers: 50,000 256-bit multiplications', count: 50_000 },
   { title: 'Sorting: quicksort of 3,000 numbers', count: 3000 },
 ];
-const solc = createRequire(join(root, 'tests/demo/package.json'))('solc');
+const solc = createRequire(join(root, 'demo/package.json'))('solc');
 
 /** Returns the path of a file with the compiler's output. */
 function compileSolidity(chain, source) {

@@ -102,7 +102,7 @@ set(device --device $<TARGET_FILE:test-device>)
 set(kill_points --syscalls rename --stride 19)
 
 # Each main capability once. These need no Java, Kafka, SQL server or browser.
-hanse_test(quick system/demo ${root}/tests/demo/run --txs 500)   # with a user's timeouts
+hanse_test(quick system/demo ${root}/demo/run --txs 500)   # with a user's timeouts
 set_tests_properties(system/demo PROPERTIES ENVIRONMENT HANSE=$<TARGET_FILE:hanse>)
 hanse_scenario(quick crash --rounds 3 --start-up-ms 60000)
 hanse_scenario(quick failover --rounds 1 --gap-ms 60000)

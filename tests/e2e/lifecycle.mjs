@@ -17,7 +17,7 @@ import { selectStages } from './harness/stages.mjs';
 const { accept, accounts, assert, hanse, now, option, root, rpc, sleep, until } = await import('./harness/chain.mjs');
 const { Client } = await import('./harness/load.mjs');
 
-const Socket = createRequire(join(root, 'tests/demo/package.json'))('ws');
+const Socket = createRequire(join(root, 'demo/package.json'))('ws');
 const PATIENCE_MS = 60_000, older = option('older', '');
 const run = promisify(execFile);
 const eventually = (what, condition) => until(what, PATIENCE_MS, condition);

@@ -10,7 +10,7 @@ import { once } from 'node:events';
 import { createServer } from 'node:http';
 import { join } from 'node:path';
 import { accept, accounts, assert, ethers, hanse, post, rpc } from './harness/chain.mjs';
-import { compileToken } from '../demo/token.mjs';
+import { compileToken } from '../../demo/token.mjs';
 
 const { abi, bytecode } = compileToken();
 const [alice, bob, carol] = accounts;

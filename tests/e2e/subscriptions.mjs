@@ -8,7 +8,7 @@ import { createRequire } from 'node:module';
 import { connect } from 'node:net';
 import { join } from 'node:path';
 const { accept, accounts, assert, ethers, post, root, rpc, until } = await import('./harness/chain.mjs');
-const WebSocketOfNode = createRequire(join(root, 'tests/demo/package.json'))('ws');
+const WebSocketOfNode = createRequire(join(root, 'demo/package.json'))('ws');
 
 // A contract that emits its input as an event: the first word is the topic.
 const notes = ['event Noted(uint256 topic, uint256 n)'], topic = ethers.id('Noted(uint256,uint256)');

@@ -19,7 +19,7 @@ function compile() {
     sources: { 'Mapped.sol': { content: readFileSync(new URL('Mapped.sol', import.meta.url), 'utf8') } },
     settings: { outputSelection: { 'Mapped.sol': { '*': ['abi', 'evm.bytecode.object'] } } },
   };
-  const readImport = path => ({ contents: readFileSync(join(root, 'tests/demo/node_modules', path), 'utf8') });
+  const readImport = path => ({ contents: readFileSync(join(root, 'demo/node_modules', path), 'utf8') });
   const { contracts, errors = [] } = runSolc(input, readImport);
   for (const error of errors) assert(error.severity !== 'error', error.formattedMessage);
   return contracts['Mapped.sol'];

@@ -14,7 +14,7 @@ import { root, until } from './chain.mjs';
 /** @typedef {{ca?: string | Buffer, cert?: string | Buffer, key?: string | Buffer}} Tls */
 /** @typedef {{token?: string, headers?: Record<string, string>, tls?: Tls, timeoutMs?: number, agent?: import('node:http').Agent}} Options */
 
-const WebSocket = createRequire(join(root, 'tests/demo/package.json'))('ws');
+const WebSocket = createRequire(join(root, 'demo/package.json'))('ws');
 
 export const kAccessDenied = 4100;
 // The role that the tests' own `hanse` commands use.

@@ -16,7 +16,7 @@ import { scenario } from './runner.mjs';
 export { freePorts };
 export const root = fileURLToPath(new URL('../../..', import.meta.url));
 export const hanse = process.env.HANSE ?? join(root, 'build/release/hanse');
-const demo = join(root, 'tests/demo');
+const demo = join(root, 'demo');
 requirePackages(demo);
 export const { ethers } = createRequire(join(demo, 'package.json'))('ethers');
 

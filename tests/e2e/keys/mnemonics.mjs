@@ -9,7 +9,7 @@ import { ethers, root } from '../harness/chain.mjs';
 import { scenario } from '../harness/runner.mjs';
 import { attempt, expectFailure, json, read, savedOnWindows, write } from './shell.mjs';
 
-const { wordlists } = createRequire(join(root, 'tests/demo/package.json'))('ethers/wordlists');
+const { wordlists } = createRequire(join(root, 'demo/package.json'))('ethers/wordlists');
 const kLanguages = {
   english: 'en', 'chinese-simplified': 'zh_cn', 'chinese-traditional': 'zh_tw', czech: 'cz', french: 'fr',
   italian: 'it', japanese: 'ja', korean: 'ko', portuguese: 'pt', spanish: 'es',

@@ -3,7 +3,7 @@
 // An application that sends batches of ERC-20 transfers to the Web3 ports, and keeps its own record of the balances.
 import assert from 'node:assert/strict';
 import { randomInt } from 'node:crypto';
-import { compileToken } from '../../demo/token.mjs';
+import { compileToken } from '../../../demo/token.mjs';
 import { postJson, requestFor } from '../harness/access.mjs';
 import { ethers, option, sleep } from '../harness/chain.mjs';
 import { eventually } from '../operations/invariants.mjs';

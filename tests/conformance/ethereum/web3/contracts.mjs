@@ -1,14 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// Contracts compiled by the solc of tests/demo.
+// Contracts compiled by the solc that the demo installs.
 import { createHash, randomUUID } from 'node:crypto';
 import { existsSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import '../../../e2e/harness/chain.mjs'; // checks that the packages of tests/demo are installed
+import '../../../e2e/harness/chain.mjs'; // checks that the packages of demo are installed
 import { runSolc } from '../../../e2e/harness/solc.mjs';
 import { folder, here } from './programs.mjs';
 
-const demoPackages = join(here, '../../../demo/node_modules');
+const demoPackages = join(here, '../../../../demo/node_modules');
 
 function readImport(path) {
   const file = join(demoPackages, path);
@@ -34,7 +34,7 @@ function compile(files, read) {
 // name → { abi, bytecode }, and the file that holds the same. Compiling takes seconds: it is done once for each text.
 export function compiled(files, sources = join(here, 'contracts')) {
   const read = name => readFileSync(join(sources, name), 'utf8');
-  const versions = readFileSync(join(here, '../../../demo/package-lock.json'));
+  const versions = readFileSync(join(here, '../../../../demo/package-lock.json'));
   const file = join(
     folder,
     `contracts-${createHash('sha256').update(versions).update(files.map(read).join()).digest('hex').slice(0, 16)}.json`,

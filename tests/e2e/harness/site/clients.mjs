@@ -5,7 +5,7 @@ import { createRequire } from 'node:module';
 import { join } from 'node:path';
 import { assert, clientPauseMs, now, root, until } from '../chain.mjs';
 
-const Socket = createRequire(join(root, 'tests/demo/package.json'))('ws');
+const Socket = createRequire(join(root, 'demo/package.json'))('ws');
 
 export const urlOf = service => `http://127.0.0.1:${service.web3}`;
 

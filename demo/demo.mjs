@@ -7,7 +7,7 @@
 import { once } from "node:events";
 import { readFileSync } from "node:fs";
 import { Contract, ContractFactory, Interface, JsonRpcProvider, Transaction, keccak256 } from "ethers";
-import { Chain, accounts, option, sleep, until } from "../e2e/harness/chain.mjs";
+import { Chain, accounts, option, sleep, until } from "../tests/e2e/harness/chain.mjs";
 import { longestGapAfter, percentile, sendAll } from "./load.mjs";
 import { compileToken } from "./token.mjs";
 

@@ -4,7 +4,7 @@
 import { readFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { fileURLToPath } from "node:url";
-import { runSolc } from "../e2e/harness/solc.mjs";
+import { runSolc } from "../tests/e2e/harness/solc.mjs";
 
 const here = dirname(fileURLToPath(import.meta.url));
 
