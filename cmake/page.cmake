@@ -2,7 +2,7 @@
 # Copyright the Hanse authors
 # The console's page as one object, and the Solidity compiler beside the program. web/build keeps what it made for the next clone.
 file(GLOB_RECURSE page_sources CONFIGURE_DEPENDS ${CMAKE_SOURCE_DIR}/web/src/* ${CMAKE_SOURCE_DIR}/web/templates/*
-     ${CMAKE_SOURCE_DIR}/verifiers/typescript/src/* ${CMAKE_SOURCE_DIR}/contracts/src/*.sol)
+     ${CMAKE_SOURCE_DIR}/verifiers/typescript/src/* ${CMAKE_SOURCE_DIR}/wallet/src/* ${CMAKE_SOURCE_DIR}/contracts/src/*.sol)
 file(GLOB page_settings LIST_DIRECTORIES false ${CMAKE_SOURCE_DIR}/web/*)
 add_custom_command(
   OUTPUT ${CMAKE_BINARY_DIR}/page.s

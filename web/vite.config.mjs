@@ -28,12 +28,16 @@ const node = { target: 'http://127.0.0.1:8600' };
 // The node's console, and the page of `hanse deploy console`.
 const input = ['index.html', 'deploy.html'];
 const verifier = fileURLToPath(new URL('../verifiers/typescript/src', import.meta.url));
+const wallet = fileURLToPath(new URL('../wallet/src', import.meta.url));
 
 export default {
   base: './', // A proxy may serve the console under a path.
   plugins: [vue(), licences(), libraryAbi()],
-  // The verifier is built from its sources, with this folder's copies of its packages.
-  resolve: { alias: { '@hanse/verifier': `${verifier}/index.ts` }, dedupe: ['@noble/curves', '@noble/hashes'] },
+  // These libraries are built from their sources, with this directory's copies of their packages.
+  resolve: {
+    alias: { '@hanse/verifier': `${verifier}/index.ts`, '@hanse/wallet': `${wallet}/index.ts` },
+    dedupe: ['@noble/curves', '@noble/hashes', '@solana/zk-sdk'],
+  },
   // The library of SM3 asks for Node's crypto only where a browser's is missing.
   build: {
     target: 'es2022',
@@ -41,5 +45,5 @@ export default {
     chunkSizeWarningLimit: 1800,
     rollupOptions: { input, external: ['crypto'] },
   },
-  server: { proxy: { '/api': node, '/solc': node }, fs: { allow: ['.', verifier] } },
+  server: { proxy: { '/api': node, '/solc': node }, fs: { allow: ['.', verifier, wallet] } },
 };

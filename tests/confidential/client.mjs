@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// The TypeScript client in web/src/confidential, compiled for Node.js 18 and with its prover loaded.
+// The TypeScript client in wallet/src, compiled for Node.js 18 and with its prover loaded.
 import { randomUUID, webcrypto } from 'node:crypto';
 import { readFileSync, rmSync } from 'node:fs';
 import { createRequire } from 'node:module';
@@ -13,7 +13,7 @@ requirePackages(pathOf('.'));
 // The output must be below this directory, so that it imports this directory's packages.
 const outfile = pathOf(`node_modules/.client-${randomUUID()}.mjs`);
 createRequire(import.meta.url)('esbuild').buildSync({
-  entryPoints: [pathOf('../../web/src/confidential/index.ts')],
+  entryPoints: [pathOf('../../wallet/src/index.ts')],
   alias: { '@hanse/verifier': pathOf('../../verifiers/typescript/src/index.ts') },
   external: ['@noble/*', '@solana/*'],
   tsconfigRaw: '{}',

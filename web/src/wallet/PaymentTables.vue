@@ -7,7 +7,7 @@ import { useAction, useQuery, type Query } from '../api/query';
 import AddressLink from '../components/AddressLink.vue';
 import DataTable from '../components/DataTable.vue';
 import ErrorNote from '../components/ErrorNote.vue';
-import { TokenState, type Hold } from '../confidential/index.ts';
+import { TokenState, type Hold } from '@hanse/wallet';
 import { download } from '../text/files';
 import { short, time, visible } from '../text/format';
 import { t } from '../text/language';

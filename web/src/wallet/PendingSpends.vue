@@ -3,7 +3,7 @@
 <script setup lang="ts">
 import { computed } from 'vue';
 import AddressLink from '../components/AddressLink.vue';
-import type { PendingSpend } from '../confidential/index.ts';
+import type { PendingSpend } from '@hanse/wallet';
 import { t } from '../text/language';
 import { NButton } from '../ui';
 

@@ -8,7 +8,7 @@ import { group } from '../api/node';
 import AddressLink from '../components/AddressLink.vue';
 import FileField from '../components/FileField.vue';
 import TextField from '../components/TextField.vue';
-import { checkReceipt, loadProver, parseReceipt, type Decrypted, type ProvenPayment } from '../confidential/index.ts';
+import { checkReceipt, loadProver, parseReceipt, type Decrypted, type ProvenPayment } from '@hanse/wallet';
 import { timeWithZone, visible } from '../text/format';
 import { t } from '../text/language';
 import { formatAmount, readToken, translated, type Token } from './session';

@@ -12,7 +12,7 @@ import ChoiceField from '../components/ChoiceField.vue';
 import ErrorNote from '../components/ErrorNote.vue';
 import SameAs from '../components/SameAs.vue';
 import TextField from '../components/TextField.vue';
-import { TokenState, type SentTransaction } from '../confidential/index.ts';
+import { TokenState, type SentTransaction } from '@hanse/wallet';
 import { fromOption } from '../keys/accounts';
 import { short } from '../text/format';
 import { t } from '../text/language';

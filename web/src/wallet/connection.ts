@@ -4,7 +4,7 @@
 import { decode, encodeCall, entriesOf, entryOf, topicOf } from '../abi/coding';
 import { explained, revertReason } from '../abi/contracts';
 import { group, web3 } from '../api/node';
-import type { Connection, Log } from '../confidential/index.ts';
+import type { Connection, Log } from '@hanse/wallet';
 import { accounts } from '../keys/accounts';
 import { decided, submit } from '../keys/send';
 import { t } from '../text/language';

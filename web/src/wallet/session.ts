@@ -4,8 +4,8 @@
 import { computed, shallowReactive } from 'vue';
 import { parseAddress } from '../abi/values';
 import { group } from '../api/node';
-import { AMOUNT_MAX, ConfidentialError, fromHex, loadProver, SecretKey, TokenState } from '../confidential/index.ts';
-import { localStorageNotes, Wallet, type Connection, type ErrorCode } from '../confidential/index.ts';
+import { AMOUNT_MAX, ConfidentialError, fromHex, loadProver, SecretKey, TokenState } from '@hanse/wallet';
+import { localStorageNotes, Wallet, type Connection, type ErrorCode } from '@hanse/wallet';
 import { account } from '../keys/accounts';
 import { addressOf, secretIn } from '../keys/secrets';
 import { decimal, visible } from '../text/format';
