@@ -150,7 +150,9 @@ Error ConfigFile::error_at(std::string_view section, std::string_view key, std::
 Error ConfigFile::error_at(std::string_view section, std::string_view key, const Error& cause) const {
   const Entry* found = entry(section, key);
   const std::string place = found ? fmt::format("{}:{}", name_, found->line) : name_;
-  Error error = wrap_error(cause, "{}: [{}] {} {}", place, section, key);
+  // Text without a name is not a file yet, so its errors have no location.
+  Error error = name_.empty() ? wrap_error(cause, "[{}] {} {}", section, key)
+                              : wrap_error(cause, "{}: [{}] {} {}", place, section, key);
   error.code = Code::bad_config;
   if (found && seems_commented(found->value)) return wrap_error(error, "{}; put comments on a separate line");
   return error;

@@ -12,7 +12,8 @@
 namespace hanse::fabric {
 
 Result<SettingsSummary> summarise_settings(std::string_view text) {
-  const auto settings = TRY(parse_settings(text, "node"));
+  auto file = TRY(ConfigFile::parse(text, ""));
+  const auto settings = TRY(read_settings(file, "node"));
   return SettingsSummary{.listen_host = settings.listen_host,
                          .peer_port = settings.peer.value_or(RoleSettings()).port,
                          .chaincode_port = settings.chaincode_port,

@@ -20,7 +20,8 @@ struct SettingsSummary {
   std::uint16_t peer_port = 0, chaincode_port = 0, orderer_port = 0, admin_port = 0;
   std::int64_t chaincode_timeout_ms = 0;
 };
-// Parses a fabric.ini without reading the files that it names. Errors: bad_config, bad_encoding.
+// Parses a fabric.ini without reading the files that it names. Errors: bad_config, bad_encoding. An error about a key
+// starts with its section, and names no file or line.
 Result<SettingsSummary> summarise_settings(std::string_view text);
 
 bool is_channel_name(std::string_view name);

@@ -83,6 +83,10 @@ void read_peer(const ConfigSection& peer, Settings& out) {
 
 Result<Settings> parse_settings(std::string_view saved, const std::string& node_folder) {
   auto file = TRY(ConfigFile::parse(saved, settings_file_in(node_folder)));
+  return read_settings(file, node_folder);
+}
+
+Result<Settings> read_settings(ConfigFile& file, const std::string& node_folder) {
   Result<void> status;
   const ConfigSection general(file, "fabric", status), addresses(file, "addresses", status);
   const ConfigSection peer(file, "peer", status), orderer(file, "orderer", status);

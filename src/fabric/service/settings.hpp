@@ -60,6 +60,7 @@ inline bool has_settings(const std::string& node_folder) { return node::ChannelF
 // Reads fabric.ini and resolves its relative paths. Errors name the file, line and key: io, bad_config.
 Result<Settings> load_settings(const std::string& node_folder);
 Result<Settings> parse_settings(std::string_view saved, const std::string& node_folder);
+Result<Settings> read_settings(ConfigFile& file, const std::string& node_folder);
 
 Result<TlsIdentity> read_tls(const RoleSettings& role);
 

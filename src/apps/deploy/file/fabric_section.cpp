@@ -91,12 +91,10 @@ std::string fabric_text(std::vector<node::ConfigEdit> edits, const std::vector<F
   return node::edit_config("# Written by `hanse deploy`. Edit deploy.ini instead.\n", "", edits).value_or("");
 }
 
-// Returns why the text is invalid, without the location in a file that does not exist yet, or an empty string.
+// Returns why the text is invalid, or an empty string.
 std::string fabric_error(const std::string& text) {
   const auto summary = fabric::summarise_settings(text);
-  if (summary) return "";
-  const std::size_t at = summary.error().text.find(": [");
-  return summary.error().text.substr(at == std::string::npos ? 0 : at + 2);
+  return summary ? "" : summary.error().text;
 }
 
 void reject_invalid_setting(ProcessDraft& node, const std::vector<node::ConfigEdit>& defaults,

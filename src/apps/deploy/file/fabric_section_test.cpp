@@ -71,7 +71,7 @@ TEST(FabricSection, NamesTheLineAndTheFixOfEachMistake) {
       {"fabric.peer.client_auth = true\n", 7, "needs `fabric = peer`"},
       {both + "fabric.peer.msp = elsewhere\n", 8, "managed by hanse deploy"},
       {both + "fabric.chaincode.timeout_ms = 1\n", 8, "timeout_ms"},
-      {both + "fabric.peer.colour = red\n", 8, "colour"},
+      {both + "fabric.peer.colour = red\n", 8, "is invalid: [peer] colour is an unknown key"},
       {both + "fabric.orderer.port = 7051\n", 5, "needs port 7051"},
       {both + "[fabric]\npeer_msp_id = a_b\n", 9, "letters, digits, dots and dashes"},
       {both + "[fabric]\norderer_msp_id = BankAMSP\n", 9, "must differ"},

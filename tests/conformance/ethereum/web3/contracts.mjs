@@ -4,7 +4,7 @@
 import { createHash, randomUUID } from 'node:crypto';
 import { existsSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import '../../../e2e/harness/chain.mjs'; // checks that the packages of demo are installed
+import '../../../e2e/harness/chain.mjs'; // checks that the demo's packages are installed
 import { runSolc } from '../../../e2e/harness/solc.mjs';
 import { folder, here } from './programs.mjs';
 

@@ -17,7 +17,7 @@ import { selectStages } from '../../../e2e/harness/stages.mjs';
 const kChainId = 20200;
 const tools = selectStages('ethers,rpc,wallet,openzeppelin,viem,web3py,hardhat,cast,forge,hooks,fixtures,output'.split(','));
 const chains = { both: ['hanse', 'anvil'], hanse: ['hanse'], anvil: ['anvil'] }[option('against', 'both')];
-const kFromDemoAlone = ['ethers', 'rpc', 'wallet', 'openzeppelin']; // the packages of demo are enough for these
+const kFromDemoAlone = ['ethers', 'rpc', 'wallet', 'openzeppelin']; // the demo's packages are enough for these
 
 function alone(program, port, args) {
   const child = spawn(program, args.split(' '), { stdio: 'ignore' });
