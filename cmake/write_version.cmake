@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: Apache-2.0
 # Copyright the Hanse authors
 # Writes version.cpp from version.cpp.in, when its text changes. Run by every build, as a script:
-#   cmake -DSOURCE=… -DRELEASE=0.3.0 -DOUTPUT=… -P write_version.cmake
+#   cmake -DSOURCE=… -DRELEASE=0.4.0 -DOUTPUT=… -P write_version.cmake
 # A repository tells its commit; so does an archive that git made, by commit.txt. Any other tree has a release alone. Only a
 # repository of these very sources is asked: they may lie in a folder of another one.
 set(head "")

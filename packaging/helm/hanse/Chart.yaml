@@ -4,6 +4,6 @@ apiVersion: v2
 name: hanse
 description: One organisation's nodes of a Hanse consortium ledger
 type: application
-version: 0.3.0
-appVersion: 0.3.0
+version: 0.4.0
+appVersion: 0.4.0
 kubeVersion: ">= 1.27.0-0"

@@ -49,7 +49,7 @@ export const SECTION_KINDS: SectionKind[] = [
     kind: 'deployment',
     title: ['Release', '发布版本'],
     fields: [
-      { ...release, hint: 'e.g. ../hanse-0.3.0-linux-x86_64.tar.gz' },
+      { ...release, hint: 'e.g. ../hanse-0.4.0-linux-x86_64.tar.gz' },
       { ...sudo, choices: ['yes', 'no'] },
     ],
     more: [
