@@ -7,8 +7,8 @@
 #include <cstdio>
 #include <cstring>
 
-#include "computing/precompiled/governance/committee_plant.hpp"
 #include "node/failover/catch_up_plant.hpp"
+#include "protocol/committee_plant.hpp"
 #include "protocol/rotation_plant.hpp"
 #include "sim/whole/runner.hpp"
 

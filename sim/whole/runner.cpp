@@ -10,7 +10,7 @@
 #include <nlohmann/json.hpp>
 #include <thread>
 
-#include "computing/precompiled/governance/committee_plant.hpp"
+#include "protocol/committee_plant.hpp"
 #include "protocol/rotation_plant.hpp"
 
 namespace hanse::whole {

@@ -5,7 +5,7 @@
 #include <map>
 
 #include "codec/tars.hpp"
-#include "computing/precompiled/governance/committee_plant.hpp"
+#include "protocol/committee_plant.hpp"
 
 namespace hanse::precompiled {
 

@@ -6,10 +6,10 @@
 
 #include "base/hex.hpp"
 #include "base/released_wording.hpp"
-#include "computing/precompiled/governance/committee_plant.hpp"
 #include "computing/precompiled/governance/configuration.hpp"
 #include "computing/precompiled/governance/members.hpp"
 #include "computing/precompiled/permissions/permissions.hpp"
+#include "protocol/committee_plant.hpp"
 #include "protocol/rotation.hpp"
 #include "protocol/settings.hpp"
 

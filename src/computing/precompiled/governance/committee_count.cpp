@@ -4,8 +4,8 @@
 #include <algorithm>
 #include <set>
 
-#include "computing/precompiled/governance/committee_plant.hpp"
 #include "computing/precompiled/governance/committee_proposal.hpp"
+#include "protocol/committee_plant.hpp"
 #include "protocol/rotation.hpp"
 
 namespace hanse::precompiled {

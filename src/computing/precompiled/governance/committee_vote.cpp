@@ -8,7 +8,7 @@
 #include "base/released_wording.hpp"
 #include "codec/tars.hpp"
 #include "computing/precompiled/governance/committee_change.hpp"
-#include "computing/precompiled/governance/committee_plant.hpp"
+#include "protocol/committee_plant.hpp"
 #include "protocol/rotation.hpp"
 #include "protocol/settings.hpp"
 

@@ -7,9 +7,9 @@
 #include <set>
 
 #include "base/hex.hpp"
-#include "computing/precompiled/governance/committee_plant.hpp"
 #include "computing/precompiled/governance/members.hpp"
 #include "protocol/bound_hash.hpp"
+#include "protocol/committee_plant.hpp"
 
 namespace hanse::precompiled {
 namespace {
