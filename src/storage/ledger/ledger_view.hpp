@@ -45,8 +45,8 @@ class LedgerView final : public state::StateReader {
   struct HashedHeader { BlockHeader header; Hash hash; std::size_t size = 0; };
   Result<HashedHeader> header(BlockNumber number) const;              // not_found
   Result<Hash> header_hash(BlockNumber number) const;                 // not_found
-  Result<Hash> web3_hash(BlockNumber number) const;  // not_found; protocol/ethereum/ethereum_header.hpp
-  Result<BlockNumber> number_of(const Hash& header_hash) const;       // by either hash; not_found
+  Result<Hash> web3_hash(BlockNumber number) const;              // not_found; protocol/ethereum/ethereum_header.hpp
+  Result<BlockNumber> number_of(const Hash& header_hash) const;  // by either hash; not_found
   Result<ProposalHead> proposal_head(BlockNumber number) const;       // empty for genesis
   Result<Proposal> proposal(BlockNumber number) const;                // the same
   Result<Certificate> certificate(BlockNumber number) const;          // empty up to the genesis
