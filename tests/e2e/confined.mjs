@@ -1,14 +1,14 @@
 #!/usr/bin/env node
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// A confined reader asks for planted secrets through every method of both ports, and sees none. A full reader that sends
+// A confined reader asks for planted secrets through every method of all three APIs, and sees none. A full reader that sends
 // the same requests finds them all. Ordinary libraries work for the confined reader.
 //   --form air|pro|max
 import { deepEqual, equal, ok } from 'node:assert/strict';
 import { useCast, useEthers, useViem } from './confined/libraries.mjs';
-import { forbiddenCalls, nativeValues, web3Values } from './confined/probes.mjs';
+import { fisco2Values, forbiddenCalls, nativeValues, web3Values } from './confined/probes.mjs';
 import { Reader } from './confined/reader.mjs';
-import { confinedKey, customer, fullKey, owner, plantSecrets, policy, providerFor, secretsIn, unlisted, vault } from './confined/secrets.mjs';
+import { confinedKey, customer, fullKey, kGroup, owner, plantSecrets, policy, providerFor, secretsIn, unlisted, vault } from './confined/secrets.mjs';
 import { allLogs, kAccessDenied, postJson, writePolicy } from './harness/access.mjs';
 import { accept, until } from './harness/chain.mjs';
 
@@ -19,7 +19,7 @@ import { accept, until } from './harness/chain.mjs';
 async function probeAllMethods(planted, confined, full) {
   const nonce = Number((await full.http.web3('eth_getTransactionCount', customer.address, 'latest')).result);
   const blockHashes = await Promise.all([0, ...planted.receipts.map(receipt => receipt.blockNumber)]
-    .map(async number => (await full.http.native('getBlockHashByNumber', 'group0', '', number)).result));
+    .map(async number => (await full.http.native('getBlockHashByNumber', kGroup, '', number)).result));
   const values = {
     web3: await web3Values(planted, [...confined.filterIds.web3, ...full.filterIds.web3], nonce),
     native: nativeValues(planted, [...confined.filterIds.native, ...full.filterIds.native], blockHashes),
@@ -29,9 +29,13 @@ async function probeAllMethods(planted, confined, full) {
     await confined.probe(planted, port, 'http', values[port]);
     await confined.probe(planted, port, 'websocket', values[port]);
   }
+  const fisco2 = fisco2Values(planted, values.native);
+  await confined.probe(planted, 'fisco2', 'http', fisco2);
   deepEqual([...confined.found], [], 'the confined reader saw secrets');
   // These return secrets in encodings that the search does not recognise.
   deepEqual([...confined.served].filter(name => /trace|proof|export|ots_|sendRaw|sendTransaction/i.test(name)), []);
+  await full.probe(planted, 'fisco2', 'http', fisco2);
+  for (const name of ['storage', 'input', 'logData', 'table', 'code']) ok(full.found.has(name), `the 2.x API must show a full reader ${name}`);
   for (const port of ports) await full.probe(planted, port, 'http', values[port]);
   deepEqual([...full.found.keys()].sort(), Object.keys(planted.secrets).sort(), 'the full reader must find every secret');
   console.log(`${confined.requestCount} requests revealed none of ${full.found.size} secrets`);
@@ -41,7 +45,7 @@ async function probeAllMethods(planted, confined, full) {
 async function checkDenials(planted, confined) {
   const { web3, native } = confined.http;
   const denied = [
-    ...forbiddenCalls(planted).flatMap(call => [web3('eth_call', call), web3('eth_estimateGas', call), native('call', 'group0', '', call.to, call.data)]),
+    ...forbiddenCalls(planted).flatMap(call => [web3('eth_call', call), web3('eth_estimateGas', call), native('call', kGroup, '', call.to, call.data)]),
     ...[vault, owner.address].flatMap(address => [web3('eth_getBalance', address), web3('eth_getTransactionCount', address)]),
     web3('eth_getCode', unlisted),
     confined.sockets.web3.call('eth_subscribe', 'newPendingTransactions'),
@@ -52,7 +56,7 @@ async function checkDenials(planted, confined) {
   }
   const hidden = planted.receipts[0].hash, unknown = `0x${'12'.repeat(32)}`;
   for (const name of ['getTransaction', 'getTransactionReceipt'])
-    deepEqual(await native(name, 'group0', '', hidden), await native(name, 'group0', '', unknown));
+    deepEqual(await native(name, kGroup, '', hidden), await native(name, kGroup, '', unknown));
   for (const name of ['eth_getTransactionByHash', 'eth_getTransactionReceipt'])
     deepEqual(await web3(name, hidden), await web3(name, unknown));
 }
@@ -65,7 +69,7 @@ async function checkOwnData(planted, confined, fullUrl) {
   deepEqual(confined.notifications().filter(result => result.topics), logs);
   for (const seen of [logs, confined.events('live'), confined.events('past')])
     deepEqual(seen.map((/** @type {any} */ log) => [log.transactionHash, Number(log.logIndex)]), expected.map(hash => [hash, 1]));
-  const { result: receipt } = await native('getTransactionReceipt', 'group0', '', expected[1], true);
+  const { result: receipt } = await native('getTransactionReceipt', kGroup, '', expected[1], true);
   equal(receipt.logEntries.length, 1);
   equal(receipt.txProof, undefined);
 
@@ -92,7 +96,7 @@ async function probeConsole(chain, planted) {
   equal((await postJson(`${api}/web3/eth_getStorageAt`, slot, remote)).status, 401);
 }
 
-await accept('confined', { nodes: 1, args: ['--console', 'viewer'] }, async chain => {
+await accept('confined', { nodes: 1, args: ['--group', kGroup, '--console', 'viewer'] }, async chain => {
   writePolicy(chain, 0, policy);
   chain.start();
   const [confinedUrl, fullUrl] = [confinedKey, fullKey].map(({ key }) => `${chain.web3(0)}/key/${key}`);

@@ -1,9 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
 // Builds requests for every method that a port lists, with parameters that are aimed at the planted secrets.
+import { signTransaction } from '../../conformance/fisco2/channel.mjs';
 import { assert, ethers } from '../harness/chain.mjs';
 import { signNative } from '../history/native.mjs';
-import { customer, multicall, multicallAbi, owner, richAccount, secretWord, tableAbi, unlisted, vault, vaultAbi, victim } from './secrets.mjs';
+import { customer, kGroup, multicall, multicallAbi, owner, richAccount, secretWord, tableAbi, unlisted, vault, vaultAbi, victim } from './secrets.mjs';
 
 /** @typedef {import('./secrets.mjs').Planted} Planted */
 /** @typedef {{to: string, data: string}} Call */
@@ -97,7 +98,7 @@ export function nativeValues(planted, filterIds, blockHashes) {
   };
   return {
     ...shared,
-    'group': ['group0'],
+    'group': [kGroup],
     'node': [''],
     'hash': [...shared['transaction hash'], ...blockHashes],
     'number': [0, ...planted.receipts.map(receipt => receipt.blockNumber)],
@@ -105,7 +106,7 @@ export function nativeValues(planted, filterIds, blockHashes) {
     'data': [...forbidden.map(call => call.data), myBalance],
     'call': [...forbidden, { from: owner.address, to: vault, data: myBalance }],
     'signature': ['0x', signCall(owner)],
-    'transaction': forbidden.map(({ to, data }, i) => signNative(customer.signingKey, { blockLimit: 500, nonce: `probe ${i}`, to, input: data }).encoded),
+    'transaction': forbidden.map(({ to, data }, i) => signNative(customer.signingKey, { blockLimit: 500, nonce: `probe ${i}`, to, input: data, group: kGroup }).encoded),
     'with proof': [false, true],
     'header only': [false],
     'hashes only': [false, true],
@@ -114,6 +115,23 @@ export function nativeValues(planted, filterIds, blockHashes) {
     'first block': [0],
     'last block': [planted.receipts[0].blockNumber],
     'account': [victim.address],
+  };
+}
+
+/** @param {Planted} planted @param {Values} native @returns {Values} */
+export function fisco2Values(planted, native) {
+  const forbidden = forbiddenCalls(planted);
+  return {
+    ...native,
+    'group': [Number(kGroup)],
+    'number': native.number.map(number => ethers.toQuantity(number)),
+    'call': [...forbidden.map(call => ({ from: customer.address, ...call })), { from: owner.address, to: vault, data: myBalance }],
+    'transaction': forbidden.map(call => signTransaction(customer, { ...call, blockLimit: 500 })),
+    'index': ['0x0'],
+    'full': [false, true],
+    'from': ['0'],
+    'count': ['-1'],
+    'compressed': [false, true],
   };
 }
 

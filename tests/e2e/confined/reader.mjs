@@ -2,16 +2,24 @@
 // Copyright the Hanse authors
 // A client that asks for the secrets in every way that it can, and records which of them it was shown.
 import { Agent } from 'node:http';
+import { inflateSync } from 'node:zlib';
 import { Socket, callWith } from '../harness/access.mjs';
 import { assert, until } from '../harness/chain.mjs';
 import { paramsFor } from './probes.mjs';
-import { secretsIn } from './secrets.mjs';
+import { kGroup, secretsIn } from './secrets.mjs';
 
 /** @typedef {import('./secrets.mjs').Planted} Planted */
 /** @typedef {(method: string, ...params: unknown[]) => Promise<any>} Send Resolves to the whole response. */
+/** @typedef {'web3' | 'native' | 'fisco2'} Api */
 
 const kSubscribeToEvents = 0x120, kEvents = 0x122, kHandshake = 0x100;
 const kParallelRequests = 16;
+
+/** Returns a response as text, with a 2.x batch of receipts decompressed. @param {string} method @param {any} response */
+function searchableText(method, response) {
+  const isCompressed = method.startsWith('getBatchReceipts') && typeof response.result === 'string';
+  return isCompressed ? inflateSync(Buffer.from(response.result, 'base64')).toString() : JSON.stringify(response);
+}
 
 export class Reader {
   /** @type {Map<string, string>} The first request that revealed each secret. */
@@ -31,11 +39,12 @@ export class Reader {
 
   /** @param {import('../harness/chain.mjs').Chain} chain @param {string} token @param {Socket} web3 @param {Socket} native */
   constructor(chain, token, web3, native) {
+    /** @type {Record<string, Socket>} */
     this.sockets = { web3, native };
     /** @param {string} url @returns {Send} */
     const overHttp = url => async (method, ...params) => (await callWith(url, { token, agent: this.#agent }, method, ...params)).json;
-    /** @type {Record<'web3' | 'native', Send>} */
-    this.http = { web3: overHttp(chain.web3(0)), native: overHttp(chain.native(0)) };
+    /** @type {Record<Api, Send>} */
+    this.http = { web3: overHttp(chain.web3(0)), native: overHttp(chain.native(0)), fisco2: overHttp(`${chain.native(0)}/v2`) };
   }
 
   // Subscribes to everything, and installs every kind of filter. Call it before the secrets are planted.
@@ -46,13 +55,13 @@ export class Reader {
     await this.subscribeToEvents('live');
     for (const [name, ...params] of /** @type {[string, ...unknown[]][]} */ ([['newFilter', {}], ['newBlockFilter'], ['newPendingTransactionFilter']])) {
       this.filterIds.web3.push((await this.http.web3(`eth_${name}`, ...params)).result ?? '0x1');
-      this.filterIds.native.push((await this.http.native(name, 'group0', ...params)).result ?? '0x1');
+      this.filterIds.native.push((await this.http.native(name, kGroup, ...params)).result ?? '0x1');
     }
   }
 
   /** @param {string} id */
   async subscribeToEvents(id) {
-    const { payload } = await this.sockets.native.exchange(kSubscribeToEvents, JSON.stringify({ id, group: 'group0', params: { fromBlock: 1 } }));
+    const { payload } = await this.sockets.native.exchange(kSubscribeToEvents, JSON.stringify({ id, group: kGroup, params: { fromBlock: 1 } }));
     assert(JSON.parse(payload).status === 0, `the event subscription failed: ${payload}`);
   }
 
@@ -82,23 +91,23 @@ export class Reader {
   }
 
   /**
-   * Calls every method of a port with every combination of the values.
-   * @param {Planted} planted @param {'web3' | 'native'} port @param {'http' | 'websocket'} transport
+   * Calls every method of an API with every combination of the values.
+   * @param {Planted} planted @param {Api} api @param {'http' | 'websocket'} transport
    * @param {import('./probes.mjs').Values} values
    */
-  async probe(planted, port, transport, values) {
+  async probe(planted, api, transport, values) {
     /** @type {Send} */
-    const send = transport === 'http' ? this.http[port] : (method, ...params) => this.sockets[port].call(method, ...params);
+    const send = transport === 'http' ? this.http[api] : (method, ...params) => this.sockets[api].call(method, ...params);
     const { methods } = (await send('rpc.discover')).result;
-    assert(methods.length > 30, `the ${port} port lists only ${methods.length} methods`);
+    assert(methods.length > 30, `the ${api} API lists only ${methods.length} methods`);
     for (const method of methods) {
       const waiting = paramsFor(method, values);
       this.requestCount += waiting.length;
       await Promise.all(Array.from({ length: kParallelRequests }, async () => {
         for (let params = waiting.pop(); params; params = waiting.pop()) {
           const response = await send(method.name, ...params);
-          if ('result' in response) this.served.add(method.name);
-          this.search(planted, `${method.name} ${JSON.stringify(params)} over ${transport}`, JSON.stringify(response));
+          if ('result' in response) this.served.add(`${api} ${method.name}`);
+          this.search(planted, `${method.name} ${JSON.stringify(params)} over ${transport}`, searchableText(method.name, response));
         }
       }));
     }

@@ -7,6 +7,8 @@ import { compiled } from '../../conformance/ethereum/web3/contracts.mjs';
 import { kLocalAdmin, newKey } from '../harness/access.mjs';
 import { accounts, assert, ethers, root, until } from '../harness/chain.mjs';
 
+// The FISCO BCOS 2.x API serves only groups whose ID is a number.
+export const kGroup = '1';
 export const [owner, customer, victim] = accounts;
 export const { contracts } = compiled(
   ['e2e/confined/Vault.sol', 'conformance/ethereum/web3/contracts/Multicall.sol'], join(root, 'tests'));
