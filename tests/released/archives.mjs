@@ -4,12 +4,12 @@
 import { readFileSync } from 'node:fs';
 
 // Each of these is a module in workspaces/.
-export const workspaceNames = ['tools', 'operations', 'safeguards', 'tikv', 'deployment', 'nodes', 'consortium', 'fabric'];
+export const workspaceNames = ['tools', 'operations', 'safeguards', 'tikv', 'deployment', 'nodes', 'consortium', 'fabric', 'fisco2'];
 // The slowest come first. deployments.mjs describes groups, sites and access.
 export const archiveNames = ['chain', 'groups', 'sites', 'access', ...workspaceNames];
 
 // A release that omits its chain uses this earlier release's chain for its surface and to run alongside the current build.
-const kBorrowedChains = { '0.3.0': '0.3.0-rc1', '0.3.1': '0.3.0-rc1' };
+const kBorrowedChains = { '0.3.0': '0.3.0-rc1', '0.3.1': '0.3.0-rc1', '0.4.0-rc1': '0.3.0-rc1' };
 export const chainReleaseOf = release => kBorrowedChains[release] ?? release;
 
 // Returns whether omitted.txt excuses an archive, or with the name `surface` the file surface.txt.

@@ -33,7 +33,7 @@ async function ofWeb3(chain) {
   questions.push(['eth_protocolVersion'], ['eth_blockNumber'], ['eth_getRawTransactionByBlockHashAndIndex', (await ask('eth_getBlockByNumber', '0x2', false)).hash, '0x0']);
   questions.push(['eth_feeHistory', hex(head), 'latest', [5, 50, 95]], ['eth_getLogs', { fromBlock: '0x0', toBlock: 'latest' }]);
   return [...questions, ...await ofBuiltIns(chain), ...await explorerAndProofRequests(chain), ...await rawDataAndReplayRequests(chain),
-    ...await parameters(chain, head)];
+    ...await monitoringRequests(chain), ...await parameters(chain, head)];
 }
 
 // Traces, Otterscan's methods, proofs and usage, around the transaction that story.mjs stored a value with.
@@ -61,6 +61,19 @@ async function rawDataAndReplayRequests(chain) {
     ['eth_getStorageValues', { [to]: [ethers.ZeroHash, ethers.toBeHex(1, 32)] }, '0x2'], ['eth_fillTransaction', call],
     ['trace_get', hash, []], ['trace_filter', { fromBlock: '0x1', toBlock: '0x14', toAddress: [to] }], ['trace_call', call, types, '0x1'],
     ['trace_rawTransaction', raw, types], ['trace_replayTransaction', hash, [...types, 'vmTrace']], ['trace_replayBlockTransactions', '0x2', types]];
+}
+
+// The monitoring methods of Besu, GoQuorum and geth.
+async function monitoringRequests(chain) {
+  const { hash } = await rpc(chain.web3(0), 'eth_getBlockByNumber', '0x2', false);
+  const withParams = (methods, ...params) => methods.map(method => [method, ...params]);
+  return [
+    ...withParams(['txpool_besuStatistics', 'txpool_besuTransactions', 'txpool_besuPendingTransactions', 'admin_nodeInfo', 'admin_peers', 'qbft_getPendingVotes',
+      'ibft_getPendingVotes', 'clique_status', 'clique_proposals', 'istanbul_isValidator', 'istanbul_nodeAddress', 'istanbul_candidates']),
+    ...withParams(['qbft_getValidatorsByBlockNumber', 'ibft_getValidatorsByBlockNumber', 'clique_getSigners', 'istanbul_getValidators'], '0x2'),
+    ...withParams(['qbft_getValidatorsByBlockHash', 'ibft_getValidatorsByBlockHash', 'clique_getSignersAtHash', 'istanbul_getValidatorsAtHash'], hash),
+    ...withParams(['qbft_getSignerMetrics', 'ibft_getSignerMetrics', 'clique_getSignerMetrics'], '0x1', '0x8'),
+  ];
 }
 
 // What built-in contracts keep: tables and their order, folders, balances, settings.

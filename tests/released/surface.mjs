@@ -59,7 +59,7 @@ export async function surfaceOf(chain) {
   const development = await Development.start();
   try {
     const all = [...commandLines, ...await methods('web3', chain.web3(0)), ...await methods('native', chain.native(0)),
-      ...await methods('dev', development.url), ...await metrics(chain.console(0))];
+      ...await methods('fisco2', `${chain.native(0)}/v2`), ...await methods('dev', development.url), ...await metrics(chain.console(0))];
     return [...new Set(all)].sort();
   } finally { await development.stop(); }
 }
