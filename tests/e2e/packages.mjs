@@ -2,8 +2,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
 // Each package of build/packages as people install it, on a bare system that has nothing of this machine's. There it runs
-// `hanse dev` and a chain of four. Needs root. Without a name every way: checksums, deb, rpm, tar, el8, debian11,
-// wheel, source, container.
+// `hanse dev` and a chain of four. The installed files then run a project template, on this machine, which has Node.js.
+// Needs root. Without a name every way: checksums, deb, rpm, tar, el8, debian11, wheel, source, container.
 import assert from 'node:assert/strict';
 import { execFileSync } from 'node:child_process';
 import { cpSync, existsSync, mkdirSync, mkdtempSync, readFileSync, readdirSync, renameSync, rmSync, writeFileSync } from 'node:fs';
@@ -11,6 +11,7 @@ import { tmpdir } from 'node:os';
 import { basename, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { scenario, skip } from './harness/runner.mjs';
+import { openWorkspace } from './kit/workspace.mjs';
 
 const root = fileURLToPath(new URL('../..', import.meta.url)), packages = join(root, 'build/packages');
 process.env.SYSTEMD_NSPAWN_TMPFS_TMP = '0';       // /tmp of a system is its own from one command to the next
@@ -56,6 +57,22 @@ const mainJob = `cd /tmp; export HOME=/tmp
   hanse bench transfer --txs 100
   hanse chain status chain
   hanse chain stop chain`;
+
+// Creates a project with the program in PREFIX/bin, and runs the project's tests, which start a chain.
+async function runTemplate(prefix) {
+  const workspace = openWorkspace(join(mkdtempSync(join(home, 'user-')), 'home'), prefix);
+  const project = await workspace.generate('typescript');
+  assert.equal((await workspace.run(project, 'command -v hanse')).trim(), join(prefix, 'bin/hanse'));
+  assert.match(await workspace.run(project, 'npm install && npm test'), /pass [1-9]/);
+}
+
+// Installs into a new virtual environment of this machine, and returns the environment's directory.
+function installWithPip(name, requirement) {
+  const environment = join(home, `${name}-venv`);
+  run('python3', '-m', 'venv', environment);
+  run(join(environment, 'bin/pip'), 'install', requirement);
+  return environment;
+}
 
 const hasManual = prefix => `test -s ${prefix}/share/doc/hanse/html/index.html`;
 const scriptOf = name => readFileSync(join(root, 'tests/e2e/packages', name), 'utf8');
@@ -105,28 +122,31 @@ const ways = {
     assert.deepEqual(libraries.filter(path => !described.includes(basename(path).replace(/^hns/, 'lib'))), []);
   },
 
-  deb() {
+  async deb() {
     const own = bareSystem('deb', 'bookworm', packageOf('.deb'));
     install(own, 'systemd-sysv', '/root/*.deb');
     console.log(inside(own, offline, `systemd-analyze verify --man=no hanse@node0.service; ${hasManual('/usr')}; ${mainJob}`));
+    await runTemplate(join(own, 'usr'));
     booted(own, `${startNodes}\napt-get install -y --reinstall /root/*.deb\n${stopNodes}
       apt-get purge -y hanse
       test -e /var/lib/hanse/node0/config.ini`);
   },
 
   // With the rpm, systemd and glibc of Debian 11, since no rpm-based distribution can be installed from Debian.
-  rpm() {
+  async rpm() {
     const own = bareSystem('rpm', 'bullseye', packageOf('.rpm'));
     run(join(root, 'tests/e2e/packages/make-rpms'), packageOf('.tar.gz'), join(own, 'root'));
     install(own, 'systemd-sysv', 'rpm', 'procps');
     booted(own, `export HOME=/root\n${scriptOf('rpm.sh')}`);
+    await runTemplate(join(own, 'usr'));
   },
 
   // On the next Debian, which has other versions of the libraries.
-  tar() {
+  async tar() {
     const own = bareSystem('tar', 'trixie');
     run('tar', '-xzf', packageOf('.tar.gz'), '-C', join(own, 'usr/local'), '--strip-components=1');
     console.log(inside(own, offline, `${hasManual('/usr/local')}; ${mainJob}`));
+    await runTemplate(join(own, 'usr/local'));
     install(own, 'systemd-sysv');
     booted(own, `systemd-sysusers\nsystemctl daemon-reload\n${startNodes}\n${stopNodes}`);
   },
@@ -167,27 +187,28 @@ const ways = {
     console.log(inside(own, offline, scriptOf('system-libraries.sh')));
   },
 
-  wheel() {
+  async wheel() {
     const own = bareSystem('wheel', 'bookworm', packageOf('.whl'));
     install(own, 'python3-venv');
     console.log(inside(own, offline, `python3 -m venv /venv; /venv/bin/pip install --no-index /root/*.whl
       PATH=/venv/bin:$PATH; ${mainJob}`));
+    await runTemplate(installWithPip('wheel', packageOf('.whl')));
   },
 
   // A bare system is told what it lacks, in names that its apt knows; this machine has it all and builds.
-  source() {
+  async source() {
     const own = bareSystem('source', 'bookworm'), url = `git+file://${root.replace(/\/$/, '')}`;
     install(own, 'git', 'python3-venv');
     const said = inside(own, online, `python3 -m venv /venv; /venv/bin/pip install '${url}' 2>&1 && exit 1; true`, `--bind-ro=${root}`);
     const command = said.match(/sudo (apt-get install .* libtbb-dev.*)/)?.[1];
     if (!command) throw new Error(`pip does not name the packages:\n${said}`);
     inside(own, online, `${command} --simulate`);
-    run('python3', '-m', 'venv', join(home, 'venv'));
-    run(join(home, 'venv/bin/pip'), 'install', url);
-    const program = join(home, 'venv/bin/hanse'), version = run(program, '--version');
+    const environment = installWithPip('source', url);
+    const program = join(environment, 'bin/hanse'), version = run(program, '--version');
     const commit = run('git', '-C', root, 'rev-parse', '--short=12', 'HEAD').trim();
     if (!version.trim().endsWith(`.${commit}`)) throw new Error(`built ${version} from ${commit}`);
     console.log(`pip built ${version}`);
+    await runTemplate(environment);
     // Another folder, the same bytes; a package of sources that were changed cannot be the same.
     run('tar', '-xzf', packageOf('.tar.gz'), '-C', home, '--strip-components=1', '--wildcards', '*/libexec/hanse', '*/lib/hanse/*');
     const packaged = join(home, 'libexec/hanse');
