@@ -5,7 +5,7 @@
 //   --sustained-txs 600000     the long run; --sustained-seconds S sets its duration instead
 //   --txs 20000                the warm-up and the short run
 //   --seconds 30               the run at half load
-//   --release 7fb3ef48         or none
+//   --release 0.3.0            or none
 //   --quorum FILE              GoQuorum's geth, which then runs --quorum-txs 30000 transfers among 10,000 accounts
 // The parts are named "sustained, CONFIGURATION, BINARY". Each one is saved in build/bench/sustained.json when it ends.
 import { existsSync, readFileSync, writeFileSync } from 'node:fs';
@@ -71,7 +71,7 @@ function measureSustained(options, { shortTxs, longTxs, longSeconds = 0, halfLoa
 
 // Runs the selected parts, and prints their report. A part that fails does not stop the others.
 export async function runSustained() {
-  const release = option('release', '7fb3ef48');
+  const release = option('release', '0.3.0');
   const sizes = {
     shortTxs: option('txs', 20_000), longTxs: option('sustained-txs', 600_000),
     longSeconds: option('sustained-seconds', 0), halfLoadSeconds: option('seconds', 30),

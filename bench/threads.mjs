@@ -5,7 +5,7 @@
 // The critical path is the largest serial time of any pipeline stage, and limits the node on any number of cores. It
 // should not depend on the cores that the node has, so it is measured with each of --cores. The CPU time of an idle node
 // follows.
-//   --release 88210deb   --rounds 6   --txs 60000   --accounts 1000000   --batch 10   --cores 1,2
+//   --release 0.2.0   --rounds 6   --txs 60000   --accounts 1000000   --batch 10   --cores 1,2
 //   --release none: measure only this build, which saves building the release
 //   --only 'TEXT|TEXT': the workloads whose names contain one of these
 import { writeFileSync } from 'node:fs';
@@ -15,7 +15,7 @@ import { inProcessOf, isSelected, median, outputDirectory, releasedProgram, tabl
 import { allowedCores } from './node-processes.mjs';
 import { alternatingOrder, compareBuilds, conditions } from './session.mjs';
 
-const [release, rounds, txs] = [option('release', '88210deb'), option('rounds', 6), option('txs', 60_000)];
+const [release, rounds, txs] = [option('release', '0.2.0'), option('rounds', 6), option('txs', 60_000)];
 const single = ['writer', 'sync', 'group'], columns = [...single, 'execution', 'admission', 'work', 'network', 'rocksdb:high', 'rocksdb:low', 'all'];
 
 const coreCounts = option('cores', allowedCores().length > 1 ? '1,2' : '1').split(',').map(Number);

@@ -4,7 +4,7 @@
 // Installs, upgrades and rolls back the Helm chart on a real Kubernetes control plane, and runs the Compose file. A
 // mock kubelet runs the containers' real commands in namespaces. It needs root, and `./dev setup accept helm`.
 //   --stages compose,chart,organisation,consortium,manifest
-//   --old FILE    the binary of release 1303555a, which then creates the volumes that the chart takes over
+//   --old FILE    the binary of release 0.1.1, which then creates the volumes that the chart takes over
 import { execFileSync } from 'node:child_process';
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -86,7 +86,7 @@ if (stages.includes('consortium'))
     runConsortium(release('bank-a'), release('bank-b'), release('bank-c')));
 if (stages.includes('manifest')) {
   const old = option('old', hanse);
-  if (old === hanse) skip('volumes written by release 1303555a', 'pass --old; the current binary writes them instead');
+  if (old === hanse) skip('volumes written by release 0.1.1', 'pass --old; the current binary writes them instead');
   await step('the chart takes over the volumes of the manifest', () => replaceManifest(release('old'), old));
 }
 finish(true);

@@ -2,7 +2,7 @@
 // Copyright the Hanse authors
 // Four nodes of a release are upgraded one at a time, while clients write to a PBFT channel and a Raft channel through all of them.
 // No acknowledged transaction may be lost, and all peers must have the same validation codes and commit hashes.
-//   --release 1303555a  --txs 50 (per client and mix of versions)
+//   --release 0.3.1  --txs 50 (per client and mix of versions)
 import assert from 'node:assert/strict';
 import { execFileSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
@@ -16,7 +16,10 @@ import { withProbe } from './probed.mjs';
 import { kDefinition, onFreePorts } from './stored.mjs';
 import { Writer, checkAgreement, checkNothingLost } from './writers.mjs';
 
-async function upgradeUnderLoad(chain, networks) {
+// The stored channel that each release starts with.
+const kArchives = { '0.1.1': '1303555a', '0.2.0': '88210deb', '0.3.0': '5a6b911d', '0.3.1': '5a6b911d' };
+
+async function upgradeUnderLoad(chain, networks, release) {
   const writers = networks.flatMap(network => network.peers.map((_, i) => new Writer(network, i)));
   const update = (channel, ...args) => chain.jsonLater('channel', 'update', channel, '--dir', chain.dir, ...args);
   try {
@@ -29,8 +32,8 @@ async function upgradeUnderLoad(chain, networks) {
       }
       await Promise.all(writers.map(writer => writer.commits(option('txs', 50))));
       for (const network of networks) await checkAgreement(network);
-      if (i !== 2) continue;
-      // The running node keeps its old key, and does not restart again.
+      if (i !== 2 || release !== '0.1.1') continue;
+      // That release accepts only P-256 keys. The running node keeps its old key, and does not restart again.
       replaceOrdererTlsKey(chain, i, kRsa);
       await assert.rejects(update('raft', '--remove-consenter', networks[1].orderers[i].address, '--add-consenter', join(chain.dir, 'node2')), /these nodes are outdated/);
     }
@@ -40,16 +43,16 @@ async function upgradeUnderLoad(chain, networks) {
 }
 
 async function upgradeRelease() {
-  const release = option('release', '1303555a');
+  const release = option('release', '0.3.1');
   const [, old] = execFileSync(join(root, 'tests/released/build'), [release], { encoding: 'utf8', stdio: ['ignore', 'pipe', 'inherit'] }).trim().split(' ');
-  const chain = await openStored(join(fabricTests, `stored/${release}.tar.xz`));
+  const chain = await openStored(join(fabricTests, `stored/${kArchives[release]}.tar.xz`));
   try {
     const descriptor = await onFreePorts(chain, JSON.parse(readFileSync(join(chain.dir, 'recorded.json'))));
     execFileSync(old, ['channel', 'new', 'raft', '--consensus', 'raft', '--dir', chain.dir]);
     for (let i = 0; i < chain.count; i++) chain.startNode(i, old);
     for (const channel of ['mychannel', 'raft']) await chain.all(i => waitUntilReady(chain, i, channel));
     await withProbe(descriptor, { definition: { ...kDefinition, sequence: 2 } }, pbft =>
-      withProbe({ ...descriptor, channel: 'raft' }, { definition: kDefinition }, raft => upgradeUnderLoad(chain, [pbft, raft])));
+      withProbe({ ...descriptor, channel: 'raft' }, { definition: kDefinition }, raft => upgradeUnderLoad(chain, [pbft, raft], release)));
   } finally { chain.end(); }
 }
 

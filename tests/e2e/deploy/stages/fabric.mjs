@@ -2,7 +2,7 @@
 // Copyright the Hanse authors
 // Fabric peers and orderers: a BFT channel on four hosts and a Raft channel on three. The group uses Raft and node4 is
 // only an observer, so whatever is refused while node4 is down is refused for the sake of a channel.
-//   --from 1303555a   the commit to upgrade from, which is built once; "current" uses the binary under test
+//   --from 0.3.1   the release to upgrade from, which is built once; "current" uses the binary under test
 import assert from 'node:assert/strict';
 import { X509Certificate, createPrivateKey } from 'node:crypto';
 import { copyFileSync, readFileSync, rmSync } from 'node:fs';
@@ -186,7 +186,7 @@ async function retireConsenter(operator) {
 }
 
 export default function () {
-  const commit = option('from', '1303555a');
+  const commit = option('from', '0.3.1');
   const from = commit === 'current' ? nextRelease() : oldRelease(commit);
   const to = currentRelease();
   const prepare = (operator, hosts) => {

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
 // Rolling upgrades and rollbacks under load.
-//   --from 1303555a   the commit to upgrade from, which is built once; "current" uses the binary under test
+//   --from 0.3.1   the release to upgrade from, which is built once; "current" uses the binary under test
 import assert from 'node:assert/strict';
 import { option } from '../../harness/chain.mjs';
 import { scenario } from '../../harness/runner.mjs';
@@ -59,7 +59,7 @@ async function switchUnderLoad(operator, args, release) {
 }
 
 export default function () {
-  const commit = option('from', '1303555a');
+  const commit = option('from', '0.3.1');
   const from = commit === 'current' ? nextRelease() : oldRelease(commit);
   const to = currentRelease();
   const prepare = operator => {
