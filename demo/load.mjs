@@ -38,12 +38,15 @@ class Entry {
     await ask(this.url, "eth_sendRawTransaction", [raw]);
   }
 
-  async watch(isOver) {
-    const blockNumber = async () => Number(await ask(this.url, "eth_blockNumber", []));
-    let seen = await blockNumber();
+  async blockNumber() {
+    return Number(await ask(this.url, "eth_blockNumber", []));
+  }
+
+  // Reads the blocks after `seen`.
+  async watch(seen, isOver) {
     while (!isOver()) {
       const fetching = [];
-      for (const head = await blockNumber(); seen < head;)   // at once: one after another would fall behind the chain
+      for (const head = await this.blockNumber(); seen < head;)   // at once: one after another would fall behind the chain
         fetching.push(ask(this.url, "eth_getBlockByNumber", ["0x" + (++seen).toString(16), false]));
       for (const block of fetching) this.#note(await block);
       await pause(5);
@@ -65,12 +68,14 @@ class Entry {
 // of them were sent. Fails on the first refusal, and when not all were committed within `timeoutMs`.
 export async function sendAll(signed, urls, entryOf, ratePerSecond, halfway, timeoutMs) {
   const entries = urls.map((url) => new Entry(url));
+  // Read before the first transaction is sent, or its block could be skipped.
+  const heights = await Promise.all(entries.map((entry) => entry.blockNumber()));
   const began = performance.now();
   const failures = [];
   const noted = (promise) => promise.catch((failure) => failures.push(failure));
   const isOver = () => failures.length > 0 || performance.now() - began > timeoutMs ||
     entries.reduce((sum, entry) => sum + entry.latencies.length, 0) === signed.length;
-  const going = entries.map((entry) => noted(entry.watch(isOver)));
+  const going = entries.map((entry, i) => noted(entry.watch(heights[i], isOver)));
   for (let i = 0; i < signed.length && failures.length === 0; ++i) {
     const early = began + (i * 1000) / ratePerSecond - performance.now();
     if (early > 1) await pause(early);
