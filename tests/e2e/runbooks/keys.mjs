@@ -183,7 +183,9 @@ export const stolenKeyOfNodeThatMissesTheVotes = {
     const ids = await steal(net, net.victim);
     await finishReplacement(book, net, {}, async output => {
       if (!output.includes('hanse proposal vote')) return;
-      await until('the proposals have reached the others', 30_000, () => net.commit().then(() => true));
+      // One group can be a round ahead, and has then already removed the old node ID.
+      for (const [, number, group] of output.matchAll(/hanse proposal vote DIR (\d+) --group (\S+)/g))
+        await until(`proposal ${number} has reached the others`, 30_000, () => net.run(`hanse proposal show ${net.owners[1]} ${number} --group ${group}`));
       await net.crash(net.victim);
     });
     await installList(net, 'bank-a/ca/crl.pem');
