@@ -124,7 +124,7 @@ export class Operator {
  */
 export async function snapshotOf(host) {
   const files = await host.run(`find /opt /var/lib/hanse /etc/systemd/system /home/plain/.local /home/plain/.config \\
-    \\( -path '*/groups/*/data*' -o -name 'audit-*.jsonl' -o -name checkpoint.audit -o -name journal -o -name groups.report -o -name fabric -o -name log -o -name lock \\) -prune -o ! -type d -printf '%p %i %C@\\n' 2>/dev/null | sort`);
+    \\( -path '*/groups/*/data*' -o -name 'audit-*.jsonl' -o -name checkpoint.audit -o -name journal -o -name groups.report -o -name fabric -o -name fabric.joined -o -name log -o -name lock \\) -prune -o ! -type d -printf '%p %i %C@\\n' 2>/dev/null | sort`);
   return { processes: await processesOf(host), files: files.split('\n').filter(line => line !== '') };
 }
 
