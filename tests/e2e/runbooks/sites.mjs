@@ -26,7 +26,7 @@ async function moveLedger(net, engine) {
   const tikv = `--tikv ${(await net.servers()).tikv.address}`;
   await stop(net);
   await net.run(`hanse storage move ${net.victim.dir} --to ${engine} ${engine === 'tikv' ? tikv : ''}; rm -r ${net.victim.dir}/groups/*/*.moved`);
-  if (engine !== 'tikv') await net.run(`hanse storage prune ${net.victim.dir} ${tikv} --accept data-loss`);
+  if (engine !== 'tikv') await net.run(`hanse storage prune ${net.victim.dir} ${tikv} --accept data-loss --accept unseen-copy`);
   await start(net);
   await net.assertRecovered();
 }
