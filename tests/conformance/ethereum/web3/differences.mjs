@@ -107,6 +107,8 @@ const differences = [
     why: '-32000, as geth has it; anvil has -32003 or -32602, and takes signatures with a high s, which EIP-2 forbids',
     facts: ['rpc a transaction is refused for: *'],
   },
+  { why: 'a development chain has Multicall3, and anvil does not', facts: ['hooks many calls in one: *'] },
+  { why: 'anvil lacks hardhat_setPrevRandao', facts: ['hooks * the next block: as it was told'] },
 ];
 
 const pattern = text => new RegExp(`^${text.replace(/[.+?^${}()|[\]\\]/g, '\\$&').replaceAll('*', '.*')}$`);
