@@ -7,6 +7,7 @@
 
 #include "access/rpc/confined/visibility.hpp"
 #include "access/rpc/web3/shapes.hpp"
+#include "base/hex.hpp"
 #include "codec/rlp.hpp"
 #include "protocol/ethereum/imported_block.hpp"
 

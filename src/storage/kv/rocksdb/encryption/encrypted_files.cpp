@@ -168,7 +168,8 @@ IOStatus EncryptedFiles::RenameFile(const std::string& from, const std::string& 
 IOStatus EncryptedFiles::Truncate(const std::string& name, std::size_t size, const Options&, Context*) {
   const auto paused = pause_rotation();
   const auto cut = rewrite(name, nullptr, size, {});
-  return cut ? IOStatus::OK() : IOStatus::IOError(cut.error().text);
+  if (!cut) return IOStatus::IOError(cut.error().text);
+  return IOStatus::OK();
 }
 
 std::unique_lock<std::mutex> EncryptedFiles::pause_rotation() {
