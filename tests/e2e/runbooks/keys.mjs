@@ -120,11 +120,12 @@ async function finishReplacement(book, net, names, handle = () => {}) {
   for (let round = 0; round < 6; round++) {
     const { status, stdout } = await book.step(round === 0 ? 1 : 4, names, { statuses: [0, 1] });
     if (status === 0) return;
-    await handle(stdout);
-    for (const [, number, group] of stdout.matchAll(/hanse proposal vote DIR (\d+) --group (\S+)/g)) {
-      // A node that has just restarted may not have seen the decision yet.
-      if (!voted.has(`${group} ${number}`)) await vote(net, group, number);
-      voted.add(`${group} ${number}`);
+    // A node that has just restarted may not have seen the last decision yet.
+    const proposals = [...stdout.matchAll(/hanse proposal vote DIR (\d+) --group (\S+)/g)].filter(([command]) => !voted.has(command));
+    await handle(stdout, proposals);
+    for (const [command, number, group] of proposals) {
+      await vote(net, group, number);
+      voted.add(command);
     }
     for (const [, changes, group] of stdout.matchAll(/hanse proposal new DIR (.*) --group (\S+)/g)) {
       const made = await net.run(`hanse proposal new ${net.owners.at(-1)} ${changes} --group ${group}`, [0, 1]);
@@ -186,10 +187,9 @@ export const stolenKeyOfNodeThatMissesTheVotes = {
   skipped: kOnlyStepOne,
   async run(book, net) {
     const ids = await steal(net, net.victim);
-    await finishReplacement(book, net, {}, async output => {
-      if (!output.includes('hanse proposal vote')) return;
-      // One group can be a round ahead, and has then already removed the old node ID.
-      for (const [, number, group] of output.matchAll(/hanse proposal vote DIR (\d+) --group (\S+)/g))
+    await finishReplacement(book, net, {}, async (_, proposals) => {
+      if (proposals.length === 0) return;
+      for (const [, number, group] of proposals)
         await until(`proposal ${number} has reached the others`, 30_000, () => net.run(`hanse proposal show ${net.owners[1]} ${number} --group ${group}`));
       await net.crash(net.victim);
     });
