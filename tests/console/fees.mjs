@@ -177,7 +177,7 @@ async function showRejectedCall(page, chain) {
 
 async function followLinks(page, chain, contract) {
   const { hash, transactions: [transaction] } = await rpc(chain.web3(0), 'eth_getBlockByNumber', '0x1', false);
-  const links = { [`tx/${transaction}`]: 'createSetSysConfigProposal', 'block/1': /^#1$/, [`address/${rich.address}`]: 'Nonce', [`block/${hash}`]: /^#1$/,
+  const links = { [`tx/${transaction}`]: 'createTimedProposal', 'block/1': /^#1$/, [`address/${rich.address}`]: 'Nonce', [`block/${hash}`]: /^#1$/,
     [`groups/group0/token/${contract}`]: 'Greeter', [`address/${MISTYPED}`]: WRONG_CHECKSUM };
   for (const [path, text] of Object.entries(links)) {
     await page.goto(`${chain.console(0)}/${path}`);
