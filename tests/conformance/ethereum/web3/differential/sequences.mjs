@@ -51,7 +51,8 @@ class Sequence {
   // What is sent in this round: mostly one transaction with the next nonce; also used ones, and later ones, which wait.
   round() {
     const { random } = this, who = random.weighted([[5, 0], [3, 1], [2, 2]]);
-    const step = random.weighted([[16, [0]], [2, [-1]], [2, [1, 0]], [1, [2, 1, 0]], [1, [1]], [1, [0, 0]]]);
+    // Two transactions compete only for a nonce that must wait: Hanse may run any other before its rival arrives.
+    const step = random.weighted([[16, [0]], [2, [-1]], [2, [1, 0]], [1, [2, 1, 0]], [1, [1]], [1, [1, 1, 0]]]);
     // Anvil keeps what is not valid, and refuses the next in its place: only where nothing follows in this round.
     const mayBeWrong = step.length === 1 && step[0] <= 0;
     return step.map((ahead, wave) => {
@@ -102,9 +103,18 @@ class Observer {
     }
     return canRun;
   }
+  // On Hanse, a later transaction with the same nonce and fee replaces one that waits. anvil must be told to drop it.
+  async dropReplaced(txs) {
+    const slotOf = ({ at, who, nonce }) => `${at} ${who} ${nonce}`, taken = new Set(txs.map(slotOf));
+    const kept = this.waiting.filter(tx => !taken.has(slotOf(tx)));
+    if (kept.length < this.waiting.length) await this.peer.keepOnly(kept.map(tx => tx.raw));
+    this.waiting = kept;
+  }
   async round(txs) {
     for (let wave = 0; wave < 3; wave++) {            // the requests of a batch may be served in any order
-      const now = txs.filter(tx => tx.wave === wave), answers = await this.peer.send(now.map(tx => tx.raw));
+      const now = txs.filter(tx => tx.wave === wave);
+      await this.dropReplaced(now);
+      const answers = await this.peer.send(now.map(tx => tx.raw));
       now.forEach((tx, i) => {
         this.answers.set(tx, answers[i].error?.message);
         if (!answers[i].error) this.waiting.push(tx);
