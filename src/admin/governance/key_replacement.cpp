@@ -4,6 +4,7 @@
 
 #include <algorithm>
 #include <filesystem>
+#include <functional>
 #include <nlohmann/json.hpp>
 
 #include "admin/governance/governance.hpp"
@@ -25,7 +26,7 @@
 namespace hanse::admin {
 namespace {
 
-constexpr std::chrono::seconds kAppliedWithin{30};
+constexpr std::chrono::seconds kAppliedWithin{30}, kCaughtUpWithin{10};
 constexpr std::chrono::milliseconds kPollInterval{100};
 // The journal's state is the old TLS certificate, followed by this word if the command may start the node.
 constexpr std::string_view kStartsNode = "starts-node";
@@ -263,11 +264,33 @@ Result<void> rejoin_groups(Context& context, std::span<const GroupState> groups,
   return {};
 }
 
+// Returns true if the node has all blocks that its peers report, or has been removed and will receive no more.
+bool has_caught_up(const LocalNode& node, const node::GroupFolder& group) {
+  if (!runs_group(node.config, group.id)) return true;
+  const auto status = query_sync_status(native_url(node.config).value_or(""), group.id);
+  if (!status) return false;
+  BlockNumber highest = -1;
+  for (const nlohmann::json& peer : status->value("peers", nlohmann::json::array()))
+    highest = std::max(highest, peer.value("blockNumber", BlockNumber{-1}));
+  return !status->value("isMember", true) || highest == status->value("blockNumber", BlockNumber{0});
+}
+
+// The node may have missed votes while it was stopped. If it cannot fetch them in time, for example because it has no
+// peers, the command continues with what the node knows.
+Result<void> start_and_catch_up(LocalNode& node) {
+  TRY(restart_process(node));
+  const auto is_current = [&] {
+    return std::ranges::all_of(node.config.groups, std::bind_front(has_caught_up, std::cref(node)));
+  };
+  poll_until(kCaughtUpWithin, is_current, kPollInterval);
+  return {};
+}
+
 Result<void> continue_replacement(Context& context, node::ChangeJournal& journal) {
   const std::vector<std::string> state = journal.pending()->state;
   if (state.empty()) return fail(Code::corrupt, "the journal of `node replace-keys` lacks the old certificate");
   LocalNode& node = context.node();
-  if (node.pid == 0 && state.back() == kStartsNode) TRY(restart_process(node));
+  if (node.pid == 0 && state.back() == kStartsNode) TRY(start_and_catch_up(node));
   const TlsReplacement tls{context.folder, state.front(), {.password_file = context.request.password_file}};
   if (const auto replaced = replace_tls_key(node.config, tls, context.result.report); !replaced)
     context.wait_for("the TLS key is not fully replaced: " + replaced.error().text);

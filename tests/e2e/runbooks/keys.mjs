@@ -116,17 +116,12 @@ const kOnlyStepOne = Object.fromEntries(['hanse certificate', 'hanse proposal', 
 
 /** Repeats the command, and passes the proposals that it prints, until it exits with 0. */
 async function finishReplacement(book, net, names, handle = () => {}) {
-  const voted = new Set();
   for (let round = 0; round < 6; round++) {
     const { status, stdout } = await book.step(round === 0 ? 1 : 4, names, { statuses: [0, 1] });
     if (status === 0) return;
-    // A node that has just restarted may not have seen the last decision yet.
-    const proposals = [...stdout.matchAll(/hanse proposal vote DIR (\d+) --group (\S+)/g)].filter(([command]) => !voted.has(command));
+    const proposals = [...stdout.matchAll(/hanse proposal vote DIR (\d+) --group (\S+)/g)];
     await handle(stdout, proposals);
-    for (const [command, number, group] of proposals) {
-      await vote(net, group, number);
-      voted.add(command);
-    }
+    for (const [, number, group] of proposals) await vote(net, group, number);
     for (const [, changes, group] of stdout.matchAll(/hanse proposal new DIR (.*) --group (\S+)/g)) {
       const made = await net.run(`hanse proposal new ${net.owners.at(-1)} ${changes} --group ${group}`, [0, 1]);
       if (made) await vote(net, group, made.match(/proposal (\d+)/)[1]);
