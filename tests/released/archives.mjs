@@ -9,7 +9,7 @@ export const workspaceNames = ['tools', 'operations', 'safeguards', 'tikv', 'dep
 export const archiveNames = ['chain', 'groups', 'sites', 'access', ...workspaceNames];
 
 // A release that omits its chain uses this earlier release's chain for its surface and to run alongside the current build.
-const kBorrowedChains = { '0.3.0': '0.3.0-rc1', '0.3.1': '0.3.0-rc1', '0.4.0-rc1': '0.3.0-rc1' };
+const kBorrowedChains = { '0.3.0': '0.3.0-rc1', '0.3.1': '0.3.0-rc1', '0.4.0-rc1': '0.3.0-rc1', '0.4.0-rc2': '0.3.0-rc1' };
 export const chainReleaseOf = release => kBorrowedChains[release] ?? release;
 
 // Returns whether omitted.txt excuses an archive, or with the name `surface` the file surface.txt.

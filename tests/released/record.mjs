@@ -121,5 +121,6 @@ async function record(name) {
 }
 
 provideCompanions();
-for (const name of parseArchiveNames(option('archives', requiredArchives(version).join()))) await record(name);
-if (isOmitted(version, 'chain') && !option('archives', '')) await recordSurface();
+const chosen = option('archives', '');
+for (const name of chosen ? parseArchiveNames(chosen) : requiredArchives(version)) await record(name);
+if (isOmitted(version, 'chain') && !chosen) await recordSurface();
