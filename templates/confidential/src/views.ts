@@ -15,7 +15,7 @@ export interface View {
   payments: { transaction: string; from: string; to: string; reference: string; cents?: bigint }[];
   /** The bank's own payments whose outcome its user has not seen. */
   pending: { counter: bigint; isWaiting: boolean; description: string }[];
-  /** The sum of all balances and holds, which only the supervisor can compute. It must equal the pool. */
+  /** The sum of all balances and holds, which only a supervisor with the keys of all epochs can compute. It must equal the pool. */
   total?: bigint;
   pool: bigint;
 }
@@ -34,9 +34,13 @@ export async function readView(market: Market, viewer: Viewer): Promise<View> {
     return own && [item.from, item.to].includes(own.account) ? own.tryDecrypt(item).amount : undefined;
   }
 
-  const view: View = { banks: [], offers: [], payments: [], pending: [], total: audit?.total, pool: await state.publicBalance(market.connection.token) };
+  // An audit sums only what its keys can read, so a missing key would make a balance look too small.
+  const total = audit?.isComplete ? audit.total : undefined;
+  const audited = audit?.accounts.filter(account => account.unreadable === 0);
+
+  const view: View = { banks: [], offers: [], payments: [], pending: [], total, pool: await state.publicBalance(market.connection.token) };
   for (const { name, wallet } of banks) {
-    const cents = wallet === own ? await own.balance(state) : audit?.accounts.find(one => one.address === wallet.account)?.balance;
+    const cents = wallet === own ? await own.balance(state) : audited?.find(one => one.address === wallet.account)?.balance;
     view.banks.push({ name, cents, bonds: await bond.balanceOf(wallet.account, atBlock) });
   }
   for (const hold of await state.activeHolds()) {

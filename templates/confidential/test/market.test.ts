@@ -108,7 +108,8 @@ test('a new supervisor needs the earlier key for old buckets, and can help to se
   const holdId = await offer(market, north, south, 1n, 7n);
   await send(issuer, cash, 'setAuditor', ...await supervisor.proveAppointment(key));
   await north.wallet.transfer(south.wallet.account, 5n);
-  await assert.rejects(new Auditor(connection, [key]).audit(await latest()), /key for epoch 1 is missing/);
+  const partial = await readView({ ...market, supervisor: new Auditor(connection, [key]) }, 'supervisor');
+  assert.deepEqual([partial.total, ...partial.banks.map(bank => bank.cents)], [undefined, undefined, undefined]);
   const lagging = async (): Promise<boolean[]> => (await supervisor.audit(await latest())).accounts.map(one => one.isLagging);
   assert.deepEqual(await lagging(), [true, true], 'a hold keeps its epoch');
   await cancel(market, south, holdId);
