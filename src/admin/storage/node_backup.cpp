@@ -189,9 +189,9 @@ struct RestOfNode {
 };
 
 // `config` is that of the pair member that gets the databases. The policy is restored in `node_folder` itself.
-Result<node::BackedUp> restore_contents(const std::string& from, const std::string& node_folder,
-                                        const node::NodeConfig& config, const node::RestoreOptions& options,
-                                        bool has_restored_files, const Notify& notify) {
+Result<node::RestoredNode> restore_contents(const std::string& from, const std::string& node_folder,
+                                            const node::NodeConfig& config, const node::RestoreOptions& options,
+                                            bool has_restored_files, const Notify& notify) {
   if (!options.group.empty()) return node::restore_node(from, config, options, nullptr, false);
   const auto named = TRY(node::load_node_config(node_folder));
   const ScratchDirectory scratch(node_folder + "/restore.files");
@@ -206,12 +206,12 @@ Result<node::BackedUp> restore_contents(const std::string& from, const std::stri
     return {};
   };
   const bool has_work = has_restored_files || !opened || rest.is_lacking();
-  auto ledgers = TRY(node::restore_node(from, config, options, restore_rest, has_work));
+  auto [operation, ledgers] = TRY(node::restore_node(from, config, options, restore_rest, has_work));
   restored.groups = std::move(ledgers.groups);
   restored.channels = std::move(ledgers.channels);
   restored.kept = std::move(ledgers.kept);
   restored.missing = std::move(ledgers.missing);
-  return restored;
+  return node::RestoredNode{std::move(operation), std::move(restored)};
 }
 
 }  // namespace
@@ -256,7 +256,7 @@ Result<RestoreReport> restore_backup(const std::string& from, const std::string&
   checked.check_history = [&](const node::GroupFolder& group, const GroupConfig& known, bool is_silent) {
     return check_resumed_copy(find_ledger_copies(config, group, backup), backup, known, is_silent, options, notify);
   };
-  auto restored = TRY(restore_contents(from, node_folder, config, checked, lacks_configuration, notify));
+  auto [operation, restored] = TRY(restore_contents(from, node_folder, config, checked, lacks_configuration, notify));
   if (options.group.empty() && node::path_exists(from + "/files"))
     (lacks_configuration ? restored.parts : restored.kept_parts).emplace_back("configuration");
   for (const std::string& id : restored.missing)
@@ -269,6 +269,7 @@ Result<RestoreReport> restore_backup(const std::string& from, const std::string&
       node_folder,
       {.action = "restore", .target = backup, .detail = describe_contents(restored) + node::accepted_risks(options)},
       notify);
+  TRY(operation.finish());
   return RestoreReport{restored, step_after_restore(config, restored.groups)};
 }
 

@@ -74,8 +74,8 @@ Result<BackedUp> back_up_node(const NodeConfig& config, const std::string& to, b
   return BackedUp{groups, *channels};
 }
 
-Result<BackedUp> restore_node(const std::string& from, const NodeConfig& config, const RestoreOptions& options,
-                              const CopyMore& more, bool lacks_more) {
+Result<RestoredNode> restore_node(const std::string& from, const NodeConfig& config, const RestoreOptions& options,
+                                  const CopyMore& more, bool lacks_more) {
   if (options.group.empty()) TRY(check_channels_can_be_kept(config));
   const bool has_channels = options.group.empty() && fabric::lacks_any_of({from}, {config.folder});
   Result<BackedUpChannels> channels;
@@ -84,8 +84,8 @@ Result<BackedUp> restore_node(const std::string& from, const NodeConfig& config,
     if (!channels) return pass(channels);
     return more ? more() : Result<void>();
   };
-  const auto groups = TRY(restore_backup(from, config, options, restore_rest, has_channels || lacks_more));
-  return BackedUp{groups.restored, *channels, groups.kept, groups.missing};
+  auto groups = TRY(restore_backup(from, config, options, restore_rest, has_channels || lacks_more));
+  return RestoredNode{std::move(groups.operation), {groups.restored, *channels, groups.kept, groups.missing}};
 }
 
 Result<BackedUpChannel> verify_channel(const ChannelFiles& copy, const ChannelStore& store) {

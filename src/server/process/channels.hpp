@@ -32,6 +32,11 @@ struct BackedUp {
   std::vector<std::string> left_out = {};    // Files that the operator must copy separately.
 };
 
+struct RestoredNode {
+  PendingOperation operation;  // as in RestoredGroups
+  BackedUp contents;
+};
+
 // Copies further files. It runs after the channels, while the backup or the restore is still marked as incomplete.
 using CopyMore = std::function<Result<void>()>;
 
@@ -39,8 +44,8 @@ using CopyMore = std::function<Result<void>()>;
 Result<BackedUp> back_up_node(const NodeConfig& config, const std::string& to, bool is_running, const CopyMore& more,
                               const OnProgress& on_progress);
 // With `lacks_more`, the restore succeeds even if no database is missing.
-Result<BackedUp> restore_node(const std::string& from, const NodeConfig& config, const RestoreOptions& options,
-                              const CopyMore& more, bool lacks_more);
+Result<RestoredNode> restore_node(const std::string& from, const NodeConfig& config, const RestoreOptions& options,
+                                  const CopyMore& more, bool lacks_more);
 
 // See fabric::verify_channel_copy().
 Result<BackedUpChannel> verify_channel(const ChannelFiles& copy, const ChannelStore& store);

@@ -9,7 +9,7 @@ import { attempt, expectOutput } from '../harness/commands.mjs';
 import { atEveryKillPoint } from '../harness/interrupt.mjs';
 
 // `output` is a directory that the command creates. Before its first rename each command has recorded itself.
-async function killAndRepeat(operator, args, { output, afterKill = () => {}, verify }) {
+async function killAndRepeat(operator, args, { output, afterKill = () => {}, verify, stride = option('stride', 1) }) {
   const { chain } = operator, saved = operator.path('saved');
   const replace = (to, from) => {
     rmSync(to, { recursive: true, force: true });
@@ -17,7 +17,7 @@ async function killAndRepeat(operator, args, { output, afterKill = () => {}, ver
   };
   replace(saved, chain.dir);
   const kills = await atEveryKillPoint(args, {
-    stride: option('stride', 1),
+    stride,
     syscalls: option('syscalls', 'rename,unlink,mkdir').split(','),
     reset() {
       replace(chain.dir, saved);
@@ -62,7 +62,15 @@ export async function interruptStorageCommands(operator) {
     operator.deleteData(0, group);
     rmSync(`${operator.data(0, group)}.initialised`);
   }
-  await killAndRepeat(operator, ['restore', backup, node], { afterKill: () => expectOutput(1, /interrupted/, 'chain', 'start', node), verify });
+  chain.run('client', 'init', node); // With a policy, the last write of a restore is its audit record.
+  await killAndRepeat(operator, ['restore', backup, node], {
+    stride: 1,
+    afterKill: () => expectOutput(1, /interrupted/, 'chain', 'start', node),
+    verify() {
+      assert.match(chain.run('audit', 'search', node), /restore/);
+      return verify();
+    },
+  });
 
   const restoreArchive = ['archive', 'restore', node, '--group', 'group0', '--from', archive];
   await killAndRepeat(operator, ['archive', 'make', node, '--group', 'group0', '--to', archive, '--keep', '257'], {

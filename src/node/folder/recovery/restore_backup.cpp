@@ -11,7 +11,6 @@
 #include "node/folder/group_status.hpp"
 #include "node/folder/open_store.hpp"
 #include "node/folder/paths.hpp"
-#include "node/folder/pending_operation.hpp"
 #include "node/folder/promotion.hpp"
 #include "node/folder/recovery/ledger_copy.hpp"
 #include "node/folder/store_directory.hpp"
@@ -237,7 +236,9 @@ Result<RestoredGroups> restore_backup(const std::string& from, const NodeConfig&
   auto facts = TRY(verify_backup(from, options.on_progress));
   TRY(check_belongs(facts, from, config));
   TRY(check_named_group(facts, from, config, options.group));
-  RestoredGroups out;
+  RestoredGroups out{
+      TRY(PendingOperation::begin(config.folder, kRestoreOperation, restore_command(from, config, options)))};
+  const bool is_resumed = out.operation.is_resumed();
   std::vector<GroupFolder> lacking;
   for (const GroupFolder& group : config.groups) {
     if (group.status == GroupStatus::removed || (!options.group.empty() && group.id != options.group)) continue;
@@ -245,11 +246,8 @@ Result<RestoredGroups> restore_backup(const std::string& from, const NodeConfig&
     else if (!facts.find(group.id, "node")) out.missing.push_back(group.id);
     else lacking.push_back(group);
   }
-  auto operation =
-      TRY(PendingOperation::begin(config.folder, kRestoreOperation, restore_command(from, config, options)));
-  if (lacking.empty() && !lacks_more && !operation.is_resumed())
-    return std::unexpected(nothing_to_restore(from, config, out));
-  const bool keeps_tikv = config.storage == StorageEngine::tikv && !options.loses_blocks && !operation.is_resumed();
+  if (lacking.empty() && !lacks_more && !is_resumed) return std::unexpected(nothing_to_restore(from, config, out));
+  const bool keeps_tikv = config.storage == StorageEngine::tikv && !options.loses_blocks && !is_resumed;
   AwaitedBlocks awaited;
   for (const GroupFolder& group : lacking) {
     const auto history = check_history(group, fs::path(from) / "groups" / group.id / "data", options);
@@ -265,7 +263,6 @@ Result<RestoredGroups> restore_backup(const std::string& from, const NodeConfig&
   }
   for (const GroupFolder& group : config.groups)
     if (is_vacant(group.data_folder)) TRY(mark_as_missing(group));
-  TRY(operation.finish());
   out.restored = std::move(*restored);
   return out;
 }

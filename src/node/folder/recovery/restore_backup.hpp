@@ -7,6 +7,7 @@
 // after a lost disk. Otherwise it waits for the blocks of all members (scheduling/ordering/restore_barrier.hpp).
 #pragma once
 
+#include "node/folder/pending_operation.hpp"
 #include "node/folder/recovery/backup.hpp"
 #include "protocol/group_config.hpp"
 
@@ -30,9 +31,10 @@ struct RestoreOptions {
 std::string accepted_risks(const RestoreOptions& options);  // As typed: " --accept rollback" and so on.
 
 struct RestoredGroups {
-  BackedUpGroups restored;
-  std::vector<std::string> kept;     // groups that had a database
-  std::vector<std::string> missing;  // groups that have no database and are not in the backup
+  PendingOperation operation;  // The caller finishes it after the command's last write, such as its audit record.
+  BackedUpGroups restored = {};
+  std::vector<std::string> kept = {};     // groups that had a database
+  std::vector<std::string> missing = {};  // groups that have no database and are not in the backup
 };
 
 // Restores what belongs to no group. It runs before any group's database is marked as complete.
