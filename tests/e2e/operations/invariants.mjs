@@ -35,7 +35,7 @@ export async function checkNothingIsLost(loads, all = false) {
   for (const load of loads) {
     const count = load.acknowledged.length, transactions = load.acknowledged.slice(all ? 0 : load.lastVerified ?? 0);
     assert(transactions.length > 0, `${load.name} has acknowledged nothing`);
-    await Promise.all(load.nodes.map(node => eventually(`${node.dir} lost a transaction of ${load.name}`, () => load.verify(node, transactions))));
+    await Promise.all(load.nodes.map(node => eventually(`${node.dir} lacks a transaction of ${load.name}`, () => load.verify(node, transactions))));
     load.lastVerified = count - 1;
   }
 }

@@ -58,6 +58,8 @@ export class GroupLoad extends Load {
     return { hash, blockNumber, output, token: turn > counters.length && contractAddress };
   }
   async verify(node, transactions) {
+    const height = await node.call('getBlockNumber', this.group), needed = transactions.at(-1).blockNumber;
+    assert(height >= needed, `the node has only reached block ${height} of ${needed}`);
     for (const { hash, blockNumber, output } of transactions) {
       const receipt = await node.call('getTransactionReceipt', this.group, hash, false);
       assert(receipt?.blockNumber === blockNumber, `${hash} was acknowledged in block ${blockNumber}, and is in ${receipt?.blockNumber ?? 'none'}`);
