@@ -57,7 +57,10 @@ async function takeTurns(chain, programs) {
     const node = await start(chain, 0, program), gone = once(node, 'exit');
     if (before) assert(isDeepStrictEqual(await history(chain, 0), before), `${program} tells another history`);
     await goOn(chain);
-    before = await history(chain, 0);
+    before = await until('every block has its signatures', 10_000, async () => {
+      const answers = await history(chain, 0);
+      return JSON.stringify(answers).split('"signatureList":[]').length <= 2 && answers;   // Nobody signs the genesis.
+    });
     node.kill();
     const [code] = await gone;
     assert(code === 0, `${program} stopped with exit code ${code}`);
@@ -76,7 +79,7 @@ async function runTogether(chain, programs) {
 
 if (option('tests', 1)) {
   // Disks fail alike whatever the CPU, and qemu keeps memory of every thread that ended: hundreds of openings take all there is.
-  process.env.GTEST_FILTER = '-*ARefusedOperation*:*AFlippedBit*';
+  process.env.GTEST_FILTER = '-*ARefusedOperation*:*AFlippedBit*:AnAgeingStore.*';
   run('cmake', '--build', built, '--target', ...modules.map(module => `${module.replace('/', '_')}_test`));
   run('ctest', '--test-dir', built, '--output-on-failure', '--no-tests=error', '-R', `^(${modules.join('|')})$`);
 }
