@@ -24,7 +24,9 @@ void Orderer::boot() {
                                          begin_sync();
                                        },
                                        [] {}};
-  auto opened = fabric::Consenter::open(*store_, keys_of(node_), signature_cache(), world_.plan().limits, routes, {});
+  const bool may_be_copy = world_.plan().faults.reboots && life() > 1;
+  auto opened = fabric::Consenter::open(*store_, keys_of(node_), signature_cache(), world_.plan().limits, routes, {},
+                                        may_be_copy);
   CHECK(opened.has_value());
   const sim::Clock& clock = world_.clock(node_);
   process_.emplace(node::NodeClock(clock.steady(now()), clock.wall(now())), std::move(*opened));
@@ -77,6 +79,7 @@ void Orderer::happen(const sim::Happening& what) {
 void Orderer::tick() {
   keep_links();
   const sim::Clock& clock = world_.clock(node_);
+  world_.checkers().on_clock_read(node_, clock.wall(now()));
   const TimeMs now_ms = process_->clock.now(clock.steady(now()), clock.wall(now()));
   process_->consenter->on_tick(now_ms, process_->clock.overshoot());
   if (!honest_) return;
@@ -175,6 +178,7 @@ sim::WirePtr Orderer::wire_of(const std::optional<NodeId>& to, BytesView bytes) 
                               prepare->number);
   if (honest_ && std::holds_alternative<ordering::Commit>(sent.message()))
     world_.checkers().on_vote_asked(*this, sent.message());
+  if (honest_) world_.checkers().check_time(node_, sent.message());
   if (honest_) world_.checkers().on_vote_leaves(*this, sent, to);
   return std::make_shared<sim::Wire>(node_, std::move(sent));
 }

@@ -46,6 +46,8 @@ std::vector<plant::Plant> plants() {
   static constexpr plant::Name kNotOfAChannel[] = {
       // It has no weights and no statements.
       raft_heads_counted, promise_forgotten, claims_left_out,
+      // It has no empty blocks, and the simulator does not roll an orderer's disk back.
+      idle_group_waits, stale_copy_leads,
       // These are in the model's host, whose place the product's consenter takes.
       bodies_not_durable, restart_forgets_run, append_in_two, reads_see_undecided, told_at_execution, digest_believed,
       commit_signature_unchecked, result_of_own_clock, second_crash_forgets, disk_error_ignored, full_disk_gives_up};

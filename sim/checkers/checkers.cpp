@@ -12,7 +12,7 @@ void Checkers::on_effects(const ModelHost& host, const group::Effects& effects) 
   for (const auto& effect : effects) {
     if (const auto* send = std::get_if<group::SendVote>(&effect)) {
       on_vote_asked(host, send->message);
-      clocks_.on_asked(host.node(), send->message);
+      check_time(host.node(), send->message);
       if (std::holds_alternative<pbft::ViewChange>(send->message) && host.holds_commit())
         probes_.hit(Probe::commit_queued_while_leaving);
     }

@@ -44,6 +44,7 @@ class Checkers {
     has_rolled_back_ = true;
   }
   void on_clock_read(NodeNumber node, TimeMs wall_ms) { clocks_.on_clock_read(node, wall_ms); }
+  void check_time(NodeNumber node, const ordering::Message& message) { clocks_.on_asked(node, message); }
   void on_stated(const Host& host, Epoch epoch, View view) { votes_.on_stated(host, epoch, view); }
   void on_recovers(NodeNumber node, const std::set<NodeNumber>& by, Epoch epoch) {
     votes_.on_recovers(node, by, epoch);
