@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// The procedure of docs/operate/retention.md. The groups of these networks are too short to be pruned, but channels are not.
+// The procedure of docs/operate/retention.md. Channels are always pruned, but groups only in runs that are long enough.
 import { mkdirSync } from 'node:fs';
 import { assert } from '../harness/chain.mjs';
 import { archiveMetric, setArchive } from '../harness/retention.mjs';
@@ -12,10 +12,11 @@ async function restartWith(network, node, keys) {
   await network.start(node);
 }
 
-const readMetric = async (node, name) => archiveMetric((await node.consolePage('metrics')).text, name, 'peer|orderer');
-const awaitMetric = (node, name, failure, isReached) => eventually(`${node.dir} ${failure}`, async () => {
+const kChannelRoles = 'peer|orderer', kAllRoles = `group|${kChannelRoles}`;
+const readMetric = async (node, roles, name) => archiveMetric((await node.consolePage('metrics')).text, name, roles);
+const awaitMetric = (node, roles, name, failure, isReached) => eventually(`${node.dir} ${failure}`, async () => {
   // Each ledger has the series `failing` from the start, and the others once it has been inspected.
-  const ledgerCount = (await readMetric(node, 'failing')).length, values = await readMetric(node, name);
+  const ledgerCount = (await readMetric(node, roles, 'failing')).length, values = await readMetric(node, roles, name);
   assert(ledgerCount > 0 && values.length === ledgerCount && values.every(isReached), `${name} is ${values}: ${(await node.consolePage('problems')).text}`);
 });
 
@@ -27,13 +28,13 @@ export const retentionProcedures = {
       const directory = network.newPath('retention');
       mkdirSync(directory);
       await restartWith(network, node, { keep_blocks: 2, directory });
-      await awaitMetric(node, 'first_block', 'does not prune', first => first > 0);
-      const reached = Math.max(...await readMetric(node, 'first_block'));
+      await awaitMetric(node, kChannelRoles, 'first_block', 'does not prune', first => first > 0);
+      const reached = Math.max(...await readMetric(node, kChannelRoles, 'first_block'));
       await network.crash(await node.primary());
       await network.start(node);
-      await awaitMetric(node, 'first_block', 'does not prune after a kill', first => first > reached + 1);
+      await awaitMetric(node, kChannelRoles, 'first_block', 'does not prune after a kill', first => first > reached + 1);
       await restartWith(network, node, { backfill: 'yes', directory });
-      await awaitMetric(node, 'pending_blocks', 'does not backfill', count => count === 0);
+      await awaitMetric(node, kAllRoles, 'pending_blocks', 'does not backfill', count => count === 0);
       await restartWith(network, node, {});
     },
   },
