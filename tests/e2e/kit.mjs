@@ -8,8 +8,8 @@
 import { execFileSync } from 'node:child_process';
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { join } from 'node:path';
-import { option, root } from './harness/chain.mjs';
+import { dirname, join, relative } from 'node:path';
+import { hanse, option, root } from './harness/chain.mjs';
 import { scenario } from './harness/runner.mjs';
 import { selectStages } from './harness/stages.mjs';
 import { openWorkspace } from './kit/workspace.mjs';
@@ -22,7 +22,10 @@ const stages = selectStages(kStages);
 const directory = mkdtempSync(join(tmpdir(), 'hanse-kit-'));
 process.on('exit', () => rmSync(directory, { recursive: true, force: true }));
 const prefix = option('prefix', '') || join(directory, 'usr');
-if (!option('prefix', '')) execFileSync('python3', ['-B', '-c', kInstall, prefix], { cwd: join(root, 'packaging') });
+if (!option('prefix', '')) {
+  const env = { ...process.env, HANSE_PRESET: relative(join(root, 'build'), dirname(hanse)) };
+  execFileSync('python3', ['-B', '-c', kInstall, prefix], { cwd: join(root, 'packaging'), env });
+}
 
 for (const stage of stages) {
   const { default: check } = await import(`./kit/${stage}.mjs`);
