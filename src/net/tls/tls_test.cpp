@@ -6,6 +6,9 @@
 #include <gtest/gtest.h>
 #include <openssl/ssl.h>
 
+#include <latch>
+#include <thread>
+
 #include "net/tls/test_certificates.hpp"
 #include "net/tls/test_engines.hpp"
 
@@ -38,6 +41,25 @@ TEST(Tls, TwoNodesOfOneCaTalk) {
   const auto count = pair.carry(pair.client, pair.server, heard);
   ASSERT_TRUE(count) << count.error().text;
   EXPECT_EQ(as_text(BytesView(heard).first(*count)), "hello");
+}
+
+// Under TSan, this also checks that the first handshakes do not write to the CA certificates that they share.
+TEST(Tls, ThreadsShareANewContext) {
+  constexpr int kThreadCount = 4;
+  TestCertificates files;
+  files.issue("a");
+  for (int round = 0; round < 50; ++round) {
+    const auto context = context_of(files, "a");
+    std::latch start(kThreadCount);
+    std::vector<std::jthread> threads;
+    for (int i = 0; i < kThreadCount; ++i)
+      threads.emplace_back([&] {
+        Pair pair(context, context);
+        start.arrive_and_wait();
+        const auto [at_client, at_server] = pair.handshake();
+        EXPECT_TRUE(at_client && *at_client && at_server && *at_server);
+      });
+  }
 }
 
 TEST(Tls, TheSessionKeyIsAnotherInEachSession) {

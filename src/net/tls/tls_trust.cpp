@@ -129,6 +129,8 @@ Result<TlsTrust> TlsTrust::from(const TlsFiles& files, TlsPeers peers) {
   CHECK(trust.store_);
   trust.distrusted_ = files.distrusted;
   for (const auto& one : authorities) {
+    // Purpose -1 only fills the cache of extensions, so that handshakes never write to a certificate that they share.
+    if (X509_check_purpose(one.get(), -1, 0) != 1) ERR_clear_error();
     CHECK(X509_STORE_add_cert(trust.store(), one.get()) == 1);
     std::erase(trust.distrusted_, x509::common_name(X509_get_subject_name(one.get())));
   }
