@@ -17,6 +17,7 @@ class Module:
     libraries: list[str]
     hot: list[str]
     alone: list[str]
+    consensus: list[str]
 
     @property
     def name(self) -> str:
@@ -29,7 +30,7 @@ class Module:
 
     def selects(self, patterns: list[str], source: str) -> bool:
         """Returns whether the last pattern that matches the source does not start with "!"."""
-        inside = source.removeprefix(f"{self.directory}/").removesuffix(".cpp")
+        inside = source.removeprefix(f"{self.directory}/").removesuffix(".cpp").removesuffix(".hpp")
         matching = [pattern for pattern in patterns if fnmatch.fnmatchcase(inside, pattern.removeprefix("!"))]
         return bool(matching) and not matching[-1].startswith("!")
 
@@ -38,7 +39,7 @@ def read_modules(root: pathlib.Path) -> dict[str, Module]:
     """Returns the modules by path, in the order of the file."""
     sections = configparser.ConfigParser(interpolation=None)
     sections.read_string((root / "src/MODULES").read_text(), "src/MODULES")
-    lists = ["uses", "tests_use", "libraries", "hot", "alone"]
+    lists = ["uses", "tests_use", "libraries", "hot", "alone", "consensus"]
     modules = {}
     for path in sections.sections():
         section = sections[path]

@@ -10,7 +10,6 @@
 
 #include "base/config_list.hpp"
 #include "base/parse_int.hpp"
-#include "base/released_wording.hpp"
 #include "base/text_encoding.hpp"
 
 namespace hanse {
@@ -144,18 +143,11 @@ Result<void> ConfigFile::check_all_read() const {
 }
 
 Error ConfigFile::error_at(std::string_view section, std::string_view key, std::string_view text) const {
-  return error_at(section, key, Error{Code::bad_config, std::string(text)});
-}
-
-Error ConfigFile::error_at(std::string_view section, std::string_view key, const Error& cause) const {
   const Entry* found = entry(section, key);
-  const std::string place = found ? fmt::format("{}:{}", name_, found->line) : name_;
+  const std::string place = found ? fmt::format("{}:{}: ", name_, found->line) : name_ + ": ";
+  const char* hint = found && seems_commented(found->value) ? "; put comments on a separate line" : "";
   // Text without a name is not a file yet, so its errors have no location.
-  Error error = name_.empty() ? wrap_error(cause, "[{}] {} {}", section, key)
-                              : wrap_error(cause, "{}: [{}] {} {}", place, section, key);
-  error.code = Code::bad_config;
-  if (found && seems_commented(found->value)) return wrap_error(error, "{}; put comments on a separate line");
-  return error;
+  return {Code::bad_config, fmt::format("{}[{}] {} {}{}", name_.empty() ? "" : place, section, key, text, hint)};
 }
 
 std::optional<std::uint64_t> number_in(std::string_view text, std::uint64_t min, std::uint64_t max) {

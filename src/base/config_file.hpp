@@ -38,8 +38,6 @@ class ConfigFile {
   Result<void> check_all_read() const;                             // names the first key that nobody read
   // bad_config with file, line (0 when the key is absent), section and key before `text`.
   Error error_at(std::string_view section, std::string_view key, std::string_view text) const;
-  // Does the same with the text of `cause`, and keeps its released wording.
-  Error error_at(std::string_view section, std::string_view key, const Error& cause) const;
 
  private:
   struct Entry {

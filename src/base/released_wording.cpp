@@ -15,7 +15,6 @@ struct Rewording {
 // Receipts hash both columns. Changing either one forks a chain.
 constexpr Rewording kRewordings[] = {
     // base
-    {"{}: the file exceeds {} bytes", "{}: longer than {} bytes"},
     {"{}:{}: invalid section header; expected [name]", "{}:{}: a section reads [name]"},
     {"{}:{}: invalid line; expected [section] or key = value", "{}:{}: neither [section] nor key = value"},
     {"{}:{}: [{}] {} is already set on line {}", "{}:{}: [{}] {} stands in line {} already"},

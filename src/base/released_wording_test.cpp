@@ -4,7 +4,6 @@
 
 #include <gtest/gtest.h>
 
-#include "base/config_file.hpp"
 #include "base/uint256.hpp"
 
 namespace hanse {
@@ -23,11 +22,10 @@ TEST(ReleasedWording, DoesNotTranslateArguments) {
 }
 
 TEST(ReleasedWording, SurvivesNesting) {
-  const auto file = ConfigFile::parse("[a]\nx = 1 # one\n", "{}").value();
-  const Error error = file.error_at("a", "x", fail(Code::refused, "must be a number from 1 to {}", 9).error());
-  EXPECT_EQ(error.code, Code::bad_config);
-  EXPECT_EQ(error.text, "{}:2: [a] x must be a number from 1 to 9; put comments on a separate line");
-  EXPECT_EQ(released_text_of(error), "{}:2: [a] x is a number from 1 to 9; a comment needs a line of its own");
+  const Error inner = fail(Code::refused, "must be a number from 1 to {}", 9).error();
+  const Error error = wrap_error(inner, "{}; put comments on a separate line");
+  EXPECT_EQ(error.text, "must be a number from 1 to 9; put comments on a separate line");
+  EXPECT_EQ(released_text_of(error), "is a number from 1 to 9; a comment needs a line of its own");
 }
 
 }  // namespace

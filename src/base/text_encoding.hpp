@@ -7,6 +7,8 @@
 #include <string>
 #include <string_view>
 
+#include "base/display/printable.hpp"
+#include "base/encoding/utf8.hpp"
 #include "base/result.hpp"
 
 namespace hanse {
@@ -16,10 +18,6 @@ namespace hanse {
 // Errors: bad_encoding (truncated or invalid UTF-16, or UTF-32).
 Result<std::string> decode_text(std::string_view saved, std::string_view name);
 
-bool is_utf8(std::string_view text);
-// Makes text safe for terminals and logs. Line breaks, control characters other than tab, bidirectional controls and
-// invalid UTF-8 are escaped as \xNN.
-std::string printable(std::string_view text);
 std::string_view trimmed(std::string_view text);  // Strips leading and trailing spaces, tabs and line breaks.
 
 }  // namespace hanse

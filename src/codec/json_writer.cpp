@@ -2,25 +2,12 @@
 // Copyright the Hanse authors
 #include "codec/json_writer.hpp"
 
+#include "base/encoding/utf8.hpp"
+
 namespace hanse {
 namespace {
 
 constexpr char kDigits[] = "0123456789abcdef";
-
-// The length of the UTF-8 sequence at `at` (RFC 3629), 0 when it is none.
-std::size_t utf8_length(const unsigned char* at, std::size_t left) {
-  const unsigned char lead = *at;
-  if (lead < 0x80) return 1;
-  const std::size_t length = lead >= 0xc2 && lead < 0xe0 ? 2 : (lead & 0xf0) == 0xe0 ? 3 : lead >= 0xf0 && lead < 0xf5 ? 4 : 0;
-  if (length == 0 || length > left) return 0;
-  for (std::size_t i = 1; i < length; ++i)
-    if ((at[i] & 0xc0) != 0x80) return 0;
-  const unsigned char second = at[1];
-  const bool overlong = (lead == 0xe0 && second < 0xa0) || (lead == 0xf0 && second < 0x90);
-  const bool surrogate = lead == 0xed && second >= 0xa0;
-  const bool beyond = lead == 0xf4 && second >= 0x90;
-  return overlong || surrogate || beyond ? 0 : length;
-}
 
 void append_control(std::string& out, unsigned char c) {
   switch (c) {
@@ -43,7 +30,7 @@ JsonWriter& JsonWriter::text(std::string_view value) {
       text_ += '\\', text_ += static_cast<char>(c), ++i;
     } else if (c < 0x20) {
       append_control(text_, c), ++i;
-    } else if (const std::size_t length = utf8_length(bytes + i, value.size() - i)) {
+    } else if (const std::size_t length = utf8_character_size(value.substr(i))) {
       text_.append(value, i, length), i += length;
     } else {
       text_ += "\xef\xbf\xbd", ++i;

@@ -8,6 +8,7 @@
 
 #include "admin/governance/governance.hpp"
 #include "admin/governance/signed_act.hpp"
+#include "base/duration.hpp"
 #include "client/requests/account_store.hpp"
 #include "protocol/committee.hpp"
 

@@ -3,6 +3,8 @@
 #include "admin/governance/signed_act.hpp"
 
 #include "admin/governance/governance.hpp"
+#include "base/config_file.hpp"
+#include "base/duration.hpp"
 #include "base/hex.hpp"
 #include "client/requests/built_in_calls.hpp"
 #include "computing/precompiled/contract.hpp"
@@ -32,8 +34,10 @@ std::string SignedAct::to_text() const {
 
 Result<SignedAct> parse_signed_act(std::string_view saved, const std::string& name) {
   auto file = TRY(ConfigFile::parse(saved, name));
-  auto act = TRY(SealersAct::read(file));
-  SignedAct all{std::move(act), {}};
+  SignedAct all{TRY(SealersAct::read(saved, name)), {}};
+  const auto canonical = TRY(ConfigFile::parse(all.act.to_text(), name));
+  for (const std::string& section : canonical.sections())
+    for (const std::string& key : canonical.keys(section)) file.find(section, key);  // Marks the key as read.
   for (const std::string& key : file.keys(kSignatures)) {
     const auto node = fixed_from_hex<NodeId::kSize>(key);
     const auto signature = from_hex(file.find(kSignatures, key).value_or(""));
@@ -63,10 +67,9 @@ Result<SignedAct> load_signed_acts(const std::vector<std::string>& paths) {
 }
 
 Result<std::uint64_t> ask_act_count(client::GroupClient& group) {
-  const auto answer = group.call({.to = kContractAuth, .input = precompiled::selector(group.suite(), "actCount()")});
-  if (answer) return U256::from_be(*answer).limbs[0];
-  if (answer.error().code != Code::execution_reverted) return pass(answer);
-  return fail(Code::not_supported, "the node's version does not support sealer-signed decisions");
+  const auto answer =
+      TRY(group.call({.to = kContractAuth, .input = precompiled::selector(group.suite(), "actCount()")}));
+  return U256::from_be(answer).limbs[0];
 }
 
 Result<PastAct> ask_act(client::GroupClient& group, std::uint64_t number) {

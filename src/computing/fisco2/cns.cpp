@@ -2,8 +2,8 @@
 // Copyright the Hanse authors
 // CNS, the contract name service: it maps a name and a version to an address and an ABI. A record never changes.
 #include "base/hex.hpp"
-#include "codec/json_writer.hpp"
 #include "codec/tars.hpp"
+#include "computing/fisco2/json_rows.hpp"
 #include "computing/fisco2/table_store.hpp"
 #include "computing/fisco2/writers.hpp"
 
@@ -43,11 +43,11 @@ Result<std::optional<CnsRecord>> find_record(Context& call, std::string_view nam
 Result<std::string_view> read_trimmed(Context& call) { return trimmed(TRY(call.arguments.text())); }
 
 // Writes nothing if there is no such record.
-Result<void> write_record(Context& call, JsonWriter& json, std::string_view name, std::string_view version) {
+Result<void> write_record(Context& call, JsonRows& json, std::string_view name, std::string_view version) {
   const auto record = TRY(find_record(call, name, version));
   if (!record) return {};
-  json.begin_object().key("name").text(name).key("version").text(version);
-  json.key("address").text(record->address).key("abi").text(record->abi).end_object();
+  static const std::string kNames[] = {"name", "version", "address", "abi"};
+  json.add(kNames, std::array{std::string(name), std::string(version), record->address, record->abi});
   if (json.size() > state::kReceiptSizeMax)
     return call.revert(ReturnCode::result_too_large, "the result exceeds 16 MiB; select one version");
   return {};
@@ -74,20 +74,18 @@ Result<void> register_contract(Context& call) {
 
 Result<void> select_by_name(Context& call) {
   const auto name = TRY(read_trimmed(call));
-  JsonWriter json;
+  JsonRows json;
   const auto add_version = [&](const RowValues& values) { return write_record(call, json, name, values.back()); };
-  json.begin_array();
   TRY(select_rows(call, version_table(), name, {}, add_version));
-  return set_results(call, {json.end_array().take()});
+  return set_results(call, {json.finish()});
 }
 
 Result<void> select_by_version(Context& call) {
   const auto name = TRY(read_trimmed(call));
   const auto version = TRY(read_trimmed(call));
-  JsonWriter json;
-  json.begin_array();
+  JsonRows json;
   TRY(write_record(call, json, name, version));
-  return set_results(call, {json.end_array().take()});
+  return set_results(call, {json.finish()});
 }
 
 // Returns the zero address if there is no such record.

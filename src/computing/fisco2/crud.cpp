@@ -2,8 +2,8 @@
 // Copyright the Hanse authors
 // CRUD, through which the SDKs and the console's SQL use tables without a contract. Entries, conditions and results
 // are JSON. As on 2.x, a missing table or invalid JSON returns a code, even where the caller expects a string.
-#include "codec/json_writer.hpp"
 #include "computing/fisco2/crud_json.hpp"
+#include "computing/fisco2/json_rows.hpp"
 #include "computing/fisco2/table_store.hpp"
 #include "computing/fisco2/writers.hpp"
 
@@ -29,30 +29,25 @@ Result<std::string_view> read_json(Context& call) {
 }
 
 Result<void> select_as_json(Context& call, const Request& request) {
-  JsonWriter json;
+  JsonRows json;
   const auto add_row = [&](const RowValues& values) -> Result<void> {
     const std::size_t size_before = json.size();
-    json.begin_object();
-    for (std::size_t i = 0; i < values.size(); ++i) json.key(request.table.columns[i]).text(values[i]);
-    json.end_object();
+    json.add(request.table.columns, values);
     if (json.size() > state::kReceiptSizeMax)
       return call.revert(ReturnCode::result_too_large, "the result exceeds 16 MiB; add a limit to the condition");
     return call.charge((json.size() - size_before) * kJsonOutputByteGas);
   };
-  json.begin_array();
   TRY(select_rows(call, request.table, request.key, request.condition, add_row));
-  return set_results(call, {json.end_array().take()});
+  return set_results(call, {json.finish()});
 }
 
 // Older clients describe a table by selecting its stored name from _sys_tables_.
 Result<void> select_schema(Context& call, std::string_view stored_name) {
-  JsonWriter json;
-  json.begin_array();
-  if (const auto table = TRY(find_table(call, stored_name))) {
-    json.begin_object().key("table_name").text(table->name).key("key_field").text(table->columns.front());
-    json.key("value_field").text(join_value_fields(*table)).end_object();
-  }
-  return set_results(call, {json.end_array().take()});
+  JsonRows json;
+  static const std::string kNames[] = {"table_name", "key_field", "value_field"};
+  if (const auto table = TRY(find_table(call, stored_name)))
+    json.add(kNames, std::array{table->name, table->columns.front(), join_value_fields(*table)});
+  return set_results(call, {json.finish()});
 }
 
 Result<void> run_request(Context& call, Statement statement, const Request& request) {

@@ -6,19 +6,13 @@
 #include <map>
 
 #include "base/parse_int.hpp"
+#include "computing/precompiled/frozen_text.hpp"
 
 namespace hanse::precompiled::fisco2 {
 namespace {
 
 template <class Value>
 using JsonObject = std::map<std::string, Value>;
-
-void append_utf8(std::string& text, std::uint32_t code_point) {
-  constexpr std::uint32_t kLeadBits[] = {0x00, 0xc0, 0xe0, 0xf0};
-  const int trailing = code_point < 0x80 ? 0 : code_point < 0x800 ? 1 : code_point < 0x10000 ? 2 : 3;
-  text += static_cast<char>(kLeadBits[trailing] | code_point >> (6 * trailing));
-  for (int i = trailing - 1; i >= 0; --i) text += static_cast<char>(0x80 | (code_point >> (6 * i) & 0x3f));
-}
 
 std::string_view skip_whitespace(std::string_view text) {
   return text.substr(std::min(text.find_first_not_of(" \t\r\n"), text.size()));

@@ -3,9 +3,9 @@
 #include "computing/fisco2/table_store.hpp"
 
 #include <algorithm>
+#include <ranges>
 #include <set>
 
-#include "base/split.hpp"
 #include "codec/tars.hpp"
 #include "computing/precompiled/tables/table_rows.hpp"
 
@@ -169,7 +169,8 @@ Result<TableSchema> make_schema(Context& call, std::string_view name, std::strin
   };
   if (std::cmp_greater(std::ranges::count(value_fields, ','), kValueFieldsSizeMax)) return too_long();
   TableSchema table{user_table_name(name), {std::string(trimmed(key_field))}};
-  for (const std::string& field : split(value_fields, ',')) table.columns.emplace_back(trimmed(field));
+  for (const auto field : std::views::split(value_fields, ','))
+    table.columns.emplace_back(trimmed({field.begin(), field.end()}));
   if (table.columns.size() == 1) return call.revert(ReturnCode::invalid_name, "a table needs at least one value field");
   std::set<std::string_view> seen;
   for (const std::string& column : table.columns) {

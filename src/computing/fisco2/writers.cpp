@@ -3,7 +3,7 @@
 #include "computing/fisco2/writers.hpp"
 
 #include "base/hex.hpp"
-#include "codec/json_writer.hpp"
+#include "computing/fisco2/json_rows.hpp"
 #include "computing/fisco2/table_store.hpp"
 #include "computing/precompiled/governance/committee.hpp"
 
@@ -79,16 +79,13 @@ Result<void> change_writers(Context& call) {
 
 Result<void> list_writers(Context& call) {
   const std::string list = list_name(TRY(call.arguments.text()));
-  JsonWriter json;
+  JsonRows json;
   const auto add_row = [&](const RowValues& values) {
-    json.begin_object();
-    for (std::size_t i = 0; i < values.size(); ++i) json.key(access_table().columns[i]).text(values[i]);
-    json.end_object();
+    json.add(access_table().columns, values);
     return Result<void>();
   };
-  json.begin_array();
   TRY(select_rows(call, access_table(), list, {}, add_row));
-  return set_results(call, {json.end_array().take()});
+  return set_results(call, {json.finish()});
 }
 
 Result<void> reject_contract_writers(Context& call) {

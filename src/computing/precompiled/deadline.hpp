@@ -8,11 +8,12 @@
 
 #include <algorithm>
 
-#include "base/utc_time.hpp"
+#include "computing/precompiled/frozen_text.hpp"
 #include "protocol/types.hpp"
 
 namespace hanse::precompiled {
 
+constexpr std::int64_t kSecondsInDay = 86'400;
 constexpr BlockNumber kNoLastBlock = (BlockNumber{1} << 53) - 1;  // The largest integer that JavaScript reads exactly.
 
 // The block in which a deadline is checked. Times are seconds since 1970-01-01 UTC.
@@ -29,7 +30,7 @@ struct Deadline {
   bool is_timed() const { return time_s != 0; }
   bool has_passed(const Moment& now) const { return now.number > last_block || (is_timed() && now.time_s > time_s); }
   // Returns "block 12" or "2027-01-31T12:00:00Z".
-  std::string text() const { return is_timed() ? utc_text(time_s * 1000) : fmt::format("block {}", last_block); }
+  std::string text() const { return is_timed() ? format_block_time(time_s) : fmt::format("block {}", last_block); }
 
   static constexpr std::int64_t kTimeMax = 253'402'300'799;  // The end of the year 9999.
 };

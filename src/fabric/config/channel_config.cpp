@@ -5,7 +5,7 @@
 #include <algorithm>
 #include <set>
 
-#include "base/text_encoding.hpp"
+#include "base/display/printable.hpp"
 #include "fabric/wire/envelopes.hpp"
 
 namespace hanse::fabric {

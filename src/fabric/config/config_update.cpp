@@ -5,7 +5,7 @@
 #include <algorithm>
 #include <ranges>
 
-#include "base/text_encoding.hpp"
+#include "base/display/printable.hpp"
 #include "fabric/config/config_changes.hpp"
 #include "fabric/wire/envelopes.hpp"
 

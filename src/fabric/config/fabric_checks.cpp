@@ -4,7 +4,8 @@
 
 #include <algorithm>
 
-#include "base/text_encoding.hpp"
+#include "base/display/printable.hpp"
+#include "base/encoding/utf8.hpp"
 #include "fabric/config/ordering_options.hpp"
 #include "fabric/wire/envelopes.hpp"
 

@@ -2,7 +2,7 @@
 // Copyright the Hanse authors
 #include "fabric/lifecycle/definitions.hpp"
 
-#include "base/text_encoding.hpp"
+#include "base/display/printable.hpp"
 #include "fabric/wire/shim.hpp"
 
 namespace hanse::fabric {

@@ -7,7 +7,7 @@
 #include <algorithm>
 
 #include "base/check.hpp"
-#include "base/text_encoding.hpp"
+#include "base/display/printable.hpp"
 #include "fabric/msp/go_certificates.hpp"
 #include "fabric/wire/envelopes.hpp"
 

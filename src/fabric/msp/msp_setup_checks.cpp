@@ -5,7 +5,7 @@
 
 #include <algorithm>
 
-#include "base/text_encoding.hpp"
+#include "base/encoding/utf8.hpp"
 #include "fabric/msp/go_certificates.hpp"
 #include "fabric/msp/msp.hpp"
 

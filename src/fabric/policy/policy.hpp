@@ -12,6 +12,7 @@
 namespace hanse::fabric {
 
 inline constexpr std::size_t kSignersMax = 256;  // The legacy rules ignore further signers.
+inline constexpr unsigned kPolicyDepthMax = 100;
 inline constexpr std::string_view kRoleNames[] = {"member", "admin", "client", "peer", "orderer"};
 
 struct Principal {

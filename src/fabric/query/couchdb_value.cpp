@@ -8,7 +8,7 @@
 #include <charconv>
 #include <cmath>
 
-#include "base/text_encoding.hpp"
+#include "base/encoding/utf8.hpp"
 #include "codec/json_depth.hpp"
 #include "fabric/query/document.hpp"
 
@@ -151,7 +151,8 @@ std::string encode_as_go(const Json& object) {
 
 std::optional<Json> parse_couchdb_object(std::string_view value) {
   // Unlike Go, the parser would skip a byte-order mark and stop at a zero byte. Both reject numbers that overflow.
-  if (!trimmed(value).starts_with('{') || value.contains('\0') || exceeds_json_depth(value, kGoDepthMax))
+  const std::size_t start = value.find_first_not_of(" \t\r\n");
+  if (start == value.npos || value[start] != '{' || value.contains('\0') || exceeds_json_depth(value, kGoDepthMax))
     return std::nullopt;
   Json object = Json::parse(std::string_view(replace_malformed_text(value)), nullptr, false);
   if (!object.is_object()) return std::nullopt;

@@ -2,7 +2,7 @@
 // Copyright the Hanse authors
 #include "fabric/query/couchdb_writes.hpp"
 
-#include "base/text_encoding.hpp"
+#include "base/display/printable.hpp"
 #include "fabric/query/couchdb_value.hpp"
 
 namespace hanse::fabric {

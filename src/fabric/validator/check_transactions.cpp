@@ -6,8 +6,8 @@
 
 #include <algorithm>
 
+#include "base/display/printable.hpp"
 #include "base/hex.hpp"
-#include "base/text_encoding.hpp"
 #include "fabric/validator/record_results.hpp"
 #include "fabric/wire/envelopes.hpp"
 

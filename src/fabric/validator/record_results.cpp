@@ -4,7 +4,7 @@
 
 #include <algorithm>
 
-#include "base/text_encoding.hpp"
+#include "base/display/printable.hpp"
 #include "fabric/query/couchdb_writes.hpp"
 #include "fabric/wire/envelopes.hpp"
 

@@ -4,7 +4,7 @@
 
 #include <array>
 
-#include "base/text_encoding.hpp"
+#include "base/encoding/utf8.hpp"
 #include "fabric/wire/transaction.hpp"
 
 namespace hanse::fabric {

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
+#include "base/display/printable.hpp"
 #include "scheduling/ordering/quorum_recovery.hpp"
 
 #include <algorithm>
@@ -7,7 +8,6 @@
 
 #include "base/hex.hpp"
 #include "base/plant.hpp"
-#include "base/text_encoding.hpp"
 #include "protocol/bound_hash.hpp"
 #include "scheduling/ordering/pbft/new_view.hpp"
 #include "scheduling/ordering/raft/raft.hpp"

@@ -40,7 +40,7 @@ Result<std::vector<net::ServerUrl>> load_upstreams(const std::string& path) {
     net::ServerUrl upstream(file.text_or(section, "url", ""), net::read_credentials(file, section, directory));
     if (upstream.text.empty()) return std::unexpected(file.error_at(section, "url", "is required"));
     if (const auto checked = net::check_server_url(upstream); !checked)
-      return std::unexpected(file.error_at(section, "url", checked.error()));
+      return std::unexpected(file.error_at(section, "url", checked.error().text));
     upstreams.push_back(std::move(upstream));
   }
   TRY(file.check_all_read());

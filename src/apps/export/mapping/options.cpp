@@ -54,12 +54,12 @@ Result<std::vector<std::string>> read_abis(ConfigFile& file, const std::string& 
   const auto listed = is_one_file ? std::vector{paths} : TRY(read_list(file, section, "abi"));
   for (const std::string& path : listed) {
     Result<std::string> text = read_abi_file(directory / path);
-    if (!text) return std::unexpected(file.error_at(section, "abi", text.error()));
+    if (!text) return std::unexpected(file.error_at(section, "abi", text.error().text));
     abis.push_back(std::move(*text));
   }
   if (const auto signatures = file.find(section, "signatures")) {
     if (const auto parsed = abi::parse_abi(*signatures); !parsed)
-      return std::unexpected(file.error_at(section, "signatures", parsed.error()));
+      return std::unexpected(file.error_at(section, "signatures", parsed.error().text));
     abis.push_back(*signatures);
   }
   return abis;

@@ -131,7 +131,7 @@ Result<ExportConfig> read_export_config(ConfigFile& file, const std::string& dir
   config.from_block = static_cast<BlockNumber>(TRY(file.number_or("export", "from_block", 0, 0, kBlockNumberMax)));
   if (const auto text = file.find("export", "monitoring")) {
     const auto address = net::parse_host_port(*text);
-    if (!address) return std::unexpected(file.error_at("export", "monitoring", address.error()));
+    if (!address) return std::unexpected(file.error_at("export", "monitoring", address.error().text));
     config.monitoring = *address;
   }
   // Each commit adds a file per table, and many small files are slow to query.

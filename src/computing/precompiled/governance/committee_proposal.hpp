@@ -11,7 +11,6 @@
 
 #include <map>
 
-#include "base/duration.hpp"
 #include "computing/precompiled/governance/committee.hpp"
 
 namespace hanse::precompiled {
@@ -160,7 +159,7 @@ Result<std::uint64_t> last_proposal_for(Call& call, ProposalType type, const Add
 
 constexpr BlockNumber kVotingBlocks = 604'800;  // what FISCO BCOS's SDK asks for
 constexpr BlockNumber kVotingBlocksMax = 10'000'000;
-constexpr std::int64_t kVotingSeconds = 7 * kDaySeconds, kVotingSecondsMax = 365 * kDaySeconds;
+constexpr std::int64_t kVotingSeconds = 7 * kSecondsInDay, kVotingSecondsMax = 365 * kSecondsInDay;
 
 // Creates a proposal with the caller's vote in favour and returns its id. If that vote suffices, the changes are
 // applied in the same call. Fails with refused if the caller is not a governor, a proposal on the same subject is open,

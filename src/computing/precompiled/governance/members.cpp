@@ -5,8 +5,8 @@
 #include <algorithm>
 #include <limits>
 
-#include "base/config_file.hpp"
 #include "base/hex.hpp"
+#include "base/parse_int.hpp"
 
 namespace hanse::precompiled {
 namespace {
@@ -119,12 +119,13 @@ std::optional<Suspension> read_suspension(const Setting& setting) {
   std::string_view text = setting.value;
   for (std::uint64_t& number : numbers) {
     const std::size_t end = std::min(text.find(' '), text.size());
-    const auto read = number_in(text.substr(0, end), 0, std::numeric_limits<std::int64_t>::max());
-    if (!node || !read) return std::nullopt;
+    const auto read = parse_int<std::uint64_t>(text.substr(0, end));
+    if (!node || !read || !std::in_range<std::int64_t>(*read)) return std::nullopt;
     number = *read;
     text.remove_prefix(std::min(end + 1, text.size()));
   }
-  const auto time_s = static_cast<std::int64_t>(number_in(text, 0, Deadline::kTimeMax).value_or(0));
+  const std::uint64_t written_s = parse_int<std::uint64_t>(text).value_or(0);
+  const auto time_s = static_cast<std::int64_t>(written_s <= Deadline::kTimeMax ? written_s : 0);
   return Suspension{*node, {static_cast<BlockNumber>(numbers[0]), time_s}, numbers[1], numbers[2]};
 }
 

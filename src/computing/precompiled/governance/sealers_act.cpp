@@ -7,6 +7,9 @@
 #include <set>
 
 #include "base/hex.hpp"
+#include "base/parse_int.hpp"
+#include "computing/precompiled/frozen_text.hpp"
+#include "computing/precompiled/governance/act_file.hpp"
 #include "computing/precompiled/governance/members.hpp"
 #include "protocol/bound_hash.hpp"
 #include "protocol/committee_plant.hpp"
@@ -17,37 +20,42 @@ namespace {
 constexpr const char *kAct = "act", *kCommitteeSection = "committee", *kSuspension = "suspension";
 constexpr std::uint64_t kNumberMax = std::numeric_limits<std::int64_t>::max();
 
+std::optional<std::uint64_t> parse_positive(std::string_view text, std::uint64_t max) {
+  const auto number = parse_int<std::uint64_t>(text);
+  return number && *number >= 1 && *number <= max ? number : std::nullopt;
+}
+
 // Returns an error about one key, in both wordings (base/released_wording.hpp).
 template <class... Args>
-std::unexpected<Error> fail_at(const ConfigFile& file, std::string_view section, std::string_view key,
+std::unexpected<Error> fail_at(const ActFile& file, std::string_view section, std::string_view key,
                                fmt::format_string<Args...> text, Args&&... args) {
   return std::unexpected(
       file.error_at(section, key, fail(Code::bad_config, text, std::forward<Args>(args)...).error()));
 }
 
-Result<std::string> required(ConfigFile& file, const char* section, const char* key) {
+Result<std::string> required(const ActFile& file, const char* section, const char* key) {
   auto text = file.find(section, key);
   if (text) return std::move(*text);
   return fail_at(file, section, key, "is missing");
 }
 
-Result<std::uint64_t> required_number(ConfigFile& file, const char* section, const char* key, std::uint64_t max) {
+Result<std::uint64_t> required_number(const ActFile& file, const char* section, const char* key, std::uint64_t max) {
   const auto text = TRY(required(file, section, key));
-  const auto number = number_in(text, 1, max);
+  const auto number = parse_positive(text, max);
   if (number) return *number;
   return fail_at(file, section, key, "must be a number from 1 to {}", max);
 }
 
-Result<Governor> read_governor(ConfigFile& file, const std::string& key, std::string_view text) {
+Result<Governor> read_governor(const ActFile& file, const std::string& key, std::string_view text) {
   const std::size_t colon = std::min(text.find(':'), text.size());
   const auto account = fixed_from_hex<Address::kSize>(text.substr(0, colon));
-  const auto weight = number_in(text.substr(std::min(colon + 1, text.size())), 1, kGovernorWeightMax);
+  const auto weight = parse_positive(text.substr(std::min(colon + 1, text.size())), kGovernorWeightMax);
   if (account && weight) return Governor{*account, static_cast<std::uint32_t>(*weight)};
   return fail_at(file, kCommitteeSection, key, "must have the form <address>:<weight>, with a weight from 1 to {}",
                  kGovernorWeightMax);
 }
 
-Result<void> read_committee(ConfigFile& file, SealersAct& act) {
+Result<void> read_committee(const ActFile& file, SealersAct& act) {
   for (std::size_t i = 0; i < kGovernorCountMax; ++i) {
     const std::string key = fmt::format("governor.{}", i);
     const auto text = file.find(kCommitteeSection, key);
@@ -58,15 +66,15 @@ Result<void> read_committee(ConfigFile& file, SealersAct& act) {
 }
 
 // Returns the last block, unless the act has a time instead.
-Result<std::uint64_t> read_expiry(ConfigFile& file, SealersAct& act, bool has_times) {
+Result<std::uint64_t> read_expiry(const ActFile& file, SealersAct& act, bool has_times) {
   const auto text = has_times ? file.find(kAct, "expires") : std::nullopt;
   if (!text) return required_number(file, kAct, "last_block", kNumberMax);
-  act.expires_s = parse_rfc3339(*text).value_or(0) / 1000;
+  act.expires_s = parse_block_time(*text).value_or(0);
   if (act.expires_s > 0 && act.expires_s <= Deadline::kTimeMax) return 0;
   return fail_at(file, kAct, "expires", "must be a time such as 2030-01-31T12:00:00Z");
 }
 
-Result<void> read_suspended(ConfigFile& file, SealersAct& act, bool has_times) {
+Result<void> read_suspended(const ActFile& file, SealersAct& act, bool has_times) {
   const auto node = required(file, kSuspension, "node");
   const bool is_timed = has_times && file.find(kSuspension, "seconds");
   const auto length = is_timed ? required_number(file, kSuspension, "seconds", kActSecondsMax)
@@ -94,18 +102,18 @@ std::string SealersAct::to_text() const {
   return text;
 }
 
-Result<SealersAct> SealersAct::read(ConfigFile& file, bool has_times) {
+Result<SealersAct> SealersAct::read(std::string_view saved, const std::string& name, bool has_times) {
+  const auto file = TRY(ActFile::parse(saved, name));
   const auto chain = required(file, kAct, "chain_id"), group = required(file, kAct, "group_id");
   if (!chain || !group) return chain ? pass(group) : pass(chain);
   SealersAct act{*chain, *group, TRY(required_number(file, kAct, "number", kNumberMax)), 0, {}, {}, 0};
   act.last_block = static_cast<BlockNumber>(TRY(read_expiry(file, act, has_times)));
-  TRY(file.keys(kCommitteeSection).empty() ? read_suspended(file, act, has_times) : read_committee(file, act));
+  TRY(file.has_keys(kCommitteeSection) ? read_committee(file, act) : read_suspended(file, act, has_times));
   return act;
 }
 
 Result<SealersAct> SealersAct::parse(std::string_view text, bool has_times) {
-  auto file = TRY(ConfigFile::parse(text, kAct));
-  auto act = read(file, has_times);
+  auto act = read(text, kAct, has_times);
   if (!act) return act;
   return act->to_text() == text
              ? std::move(act)

@@ -9,8 +9,6 @@
 #include <string_view>
 #include <vector>
 
-#include "base/config_file.hpp"
-#include "base/duration.hpp"
 #include "computing/precompiled/deadline.hpp"
 #include "protocol/committee.hpp"
 #include "protocol/group_config.hpp"
@@ -33,14 +31,14 @@ struct SealersAct {
   // Without `has_times`, it treats the keys for times as unknown. Errors: bad_config, not_canonical.
   static Result<SealersAct> parse(std::string_view text, bool has_times = true);
   // Reads an act from a file that may have other sections. Fails with bad_config, naming the file, line and key.
-  static Result<SealersAct> read(ConfigFile& file, bool has_times = true);
+  static Result<SealersAct> read(std::string_view saved, const std::string& name, bool has_times = true);
 };
 
 // Returns the digest that a sealer signs with its node key.
 Hash digest_of(Suite suite, const SealersAct& act);
 
 constexpr BlockNumber kActBlocksMax = 604'800;  // Limits both the validity of an act and the length of a suspension.
-constexpr std::int64_t kActSecondsMax = 30 * kDaySeconds;  // Does the same for times.
+constexpr std::int64_t kActSecondsMax = 30 * kSecondsInDay;  // Does the same for times.
 
 // The voting sealers that may sign an act, and the weight required. Suspended sealers count towards the total, so that
 // repeated suspensions cannot shrink the quorum. A suspension needs a quorum of the sealers other than its target.

@@ -2,7 +2,7 @@
 // Copyright the Hanse authors
 // The functions of ContractAuth that execute and report acts of the sealers.
 //
-// A group may include nodes whose release lacks these functions. Until the group has executed an act, a transaction
+// Stored blocks were executed by releases without these functions. Until the group has executed an act, a transaction
 // therefore gets the same text and gas as for an unknown function. The exception is an act signed by a quorum, because
 // signing declares that the node supports acts. A failed attempt pays only for its input, so an act must be called
 // directly: a contract could repeat it cheaply. Read-only calls are always served.
@@ -42,7 +42,7 @@ Result<void> check_expiry(const Call& call, const SealersAct& act) {
       return fail(Code::refused, "the act expired at {}; create a new act", expiry.text());
     // A query runs at the time of the latest block, which can be long ago.
     if (call.is_question || expiry.time_s <= call.now().time_s + kActSecondsMax) return {};
-    return fail(Code::refused, "an act must expire within {}", duration_text(kActSecondsMax));
+    return fail(Code::refused, "an act must expire within {}", "30d");
   }
   if (act.last_block < call.number)
     return fail(Code::refused, "the act expired after block {}; create a new act", act.last_block);

@@ -2,12 +2,17 @@
 // Copyright the Hanse authors
 #include "computing/precompiled/governance/sealers_act.hpp"
 
+#include <fstream>
+
+#include "base/encoding/percent_coding.hpp"
 #include "base/hex.hpp"
+#include "base/split.hpp"
 #include "codec/tars.hpp"
 #include "computing/precompiled/contract_fixture.hpp"
 #include "computing/precompiled/governance/committee.hpp"
 #include "computing/precompiled/governance/members.hpp"
 #include "protocol/settings.hpp"
+#include "testing/source_dir.hpp"
 
 namespace hanse::precompiled {
 namespace {
@@ -280,7 +285,6 @@ TEST_P(GovernedSealers, ATimedActExpiresAndEndsItsSuspensionByBlockTime) {
   EXPECT_TRUE(seals(3));
 }
 
-// Older releases run such a group too, and know only the keys for blocks.
 TEST_P(GovernedSealers, WithoutTheFeatureAnActHasNoTimes) {
   config.features.bits &= ~(1ull << static_cast<int>(Feature::timed_governance));
   SealersAct act = suspension(3, 2);
@@ -326,6 +330,26 @@ TEST_P(GovernedSealers, WhatABlockDecidesStandsBesideTheEndOfASuspension) {
   next_block();
   EXPECT_TRUE(seals(3));
   EXPECT_EQ(config.tx_count_limit, 7u);
+}
+
+TEST_P(SealersActs, RejectsEachMalformedActAsReleasedNodesDo) {
+  std::ifstream file(std::string(kSourceDir) + "/src/computing/precompiled/governance/golden_acts.txt");
+  const Features newest = config.features;
+  Features oldest = newest;
+  for (const Feature later : {Feature::messages_v2, Feature::timed_governance})
+    oldest.bits &= ~(1ull << static_cast<int>(later));
+  int count = 0;
+  for (std::string line; std::getline(file, line);) {
+    if (line.starts_with('#')) continue;
+    const std::vector<std::string> columns = split(line, '|');
+    for (const auto& [features, expected] : {std::pair(newest, columns.at(1)), {oldest, columns.at(2)}}) {
+      config.features = features;
+      begin_block();
+      EXPECT_EQ(asked(input(kCheck, percent_decode(columns[0]), {})), percent_decode(expected)) << columns[0];
+    }
+    ++count;
+  }
+  EXPECT_EQ(count, 69);
 }
 
 TEST(SealersAct, ReadsWhatItWrites) {

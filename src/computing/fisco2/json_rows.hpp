@@ -1,0 +1,26 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+// Writes the JSON that contracts return: an array of objects whose values are strings. Receipts hash this text and gas
+// depends on its size, so the escapes must never change.
+#pragma once
+
+#include <span>
+#include <string>
+#include <string_view>
+
+namespace hanse::precompiled::fisco2 {
+
+class JsonRows {
+ public:
+  // Names are not escaped. In values, each byte that is not part of valid UTF-8 becomes U+FFFD.
+  void add(std::span<const std::string> names, std::span<const std::string> values);
+  std::size_t size() const { return text_.size(); }  // Without the closing bracket.
+  std::string finish() { return std::move(text_) + ']'; }
+
+ private:
+  void append_string(std::string_view value);
+
+  std::string text_ = "[";
+};
+
+}  // namespace hanse::precompiled::fisco2
