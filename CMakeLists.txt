@@ -1,7 +1,8 @@
 # SPDX-License-Identifier: Apache-2.0
 # Copyright the Hanse authors
 cmake_minimum_required(VERSION 3.25)
-project(hanse VERSION 0.4.0 LANGUAGES CXX C)
+project(hanse VERSION 0.5.0 LANGUAGES CXX C)
+set(prerelease -dev)   # Empty in a release.
 
 set(CMAKE_CXX_STANDARD 23)
 set(CMAKE_CXX_STANDARD_REQUIRED ON)

@@ -162,6 +162,12 @@ std::unexpected<Error> fail(const Error& inner, fmt::format_string<Args...> text
   return result_detail::format_failure(inner, text, fmt::make_format_args(args...));
 }
 
+// Creates a refusal that the operator can override. The message should say "add --accept RISK", and when that is safe.
+template <class... Args>
+std::unexpected<Error> fail(Risk risk, fmt::format_string<Args...> text, Args&&... args) {
+  return result_detail::format_failure({.code = Code::refused, .risks = {risk}}, text, fmt::make_format_args(args...));
+}
+
 // Returns the error of a failed result, as a failure of any other type. TRY is shorter where it fits.
 template <class T>
 std::unexpected<Error> pass(const Result<T>& result) {

@@ -52,6 +52,11 @@ void report(std::string_view speaker, const Error& error, Format format) {
   JsonWriter json;
   json.begin_object().key("error").begin_object();
   json.key("code").number(std::int64_t{static_cast<std::int32_t>(error.code)}).key("text").text(error.text);
+  if (error.risks != Risks()) {
+    json.key("risks").begin_array();
+    for (const std::string_view name : error.risks.names()) json.text(name);
+    json.end_array();
+  }
   print(stdout, json.end_object().end_object().take());
 }
 
@@ -212,7 +217,7 @@ int Commands::run(int argc, const char* const* argv) {
   const auto answer = chosen_(format);
   if (!answer) {
     report("error", answer.error(), format);
-    print(stderr, command_accepting(answer.error().text, typed));
+    print(stderr, command_accepting(answer.error().risks, typed));
     return kFailed;
   }
   const bool is_terminal = ::isatty(STDOUT_FILENO) == 1;

@@ -62,7 +62,7 @@ struct PeerHead {
   BlockNumber number = 0;
   Hash header;
   BlockNumber first_whole = 0;           // it does not keep the blocks below; 0: it keeps all
-  std::uint64_t supported_features = 0;  // Features::known() of its version; 0: an older version, which does not say
+  std::uint64_t supported_features = 0;  // Features::known() of its version; 0 until its first status
   bool operator==(const PeerHead&) const = default;
   static void fields(auto& self, auto&& field) {
     field(1, self.node), field(2, self.number), field(3, self.header), field(4, self.first_whole);

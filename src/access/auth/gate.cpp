@@ -365,7 +365,7 @@ std::vector<port::Problem> Gate::problems() const {
   const std::lock_guard lock(impl_->mutex);
   if (!impl_->policy_error.empty())
     found.push_back({kKind, error, "the previous access policy is still in force: " + impl_->policy_error,
-                     "correct the file, then run `hanse client reload`"});
+                     "correct the file, then run `hanse client reload`", port::kRejectedFiles});
   if (auto text = impl_->audit.open_loss())
     found.push_back({kKind, error, std::move(*text), audit_loss_fix(impl_->audit_path)});
   return found;

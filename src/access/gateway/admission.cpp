@@ -3,7 +3,6 @@
 #include "access/gateway/admission.hpp"
 
 #include "base/hex.hpp"
-#include "protocol/ports/released_messages.hpp"
 
 namespace hanse::gateway {
 namespace {
@@ -62,7 +61,7 @@ std::expected<void, Refused> Admission::check(const SessionView& seen_by_peer, c
                                               const GroupClaim& claim, const NodeId& own_id) const {
   if (claim.node_id == own_id)
     return refuse_peer(Refusal::own_node_key, "the peer uses this node's ID in group {}: {}", claim.group_id,
-                       released::kOneKeyInTwoPlaces);
+                       kOneKeyInTwoPlaces);
   const auto proved = verify(claim.suite, claim.node_id, claim_digest(seen_by_peer, hello, claim), claim.proof);
   if (!proved)
     return refuse_peer(Refusal::proof, "node {} failed to prove ownership of its key in group {}: {}",

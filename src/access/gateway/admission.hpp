@@ -14,6 +14,7 @@
 
 namespace hanse::gateway {
 
+// A Bye frame carries the number, so only append.
 enum class Refusal : std::uint8_t {
   certificate,  // TLS: another CA, expired, not yet valid, none
   broken,       // garbage, or a frame that has no place there
@@ -52,6 +53,11 @@ struct Refused {
   std::string text;
   std::vector<ProvedGroup> proved = {};  // no_common_group: nodes that a group could add
 };
+
+// Release 0.4.0 recognises these reasons by their text, so they keep their wording while it is supported.
+inline constexpr char kOneKeyInTwoPlaces[] = "one node key runs in two places";
+inline constexpr char kAnotherIsKept[] = "another session with this process is kept";
+inline constexpr char kLeadsToItself[] = "that address leads to this very process";
 
 // Whom the operator lets in. A process is judged by each node id that it proves.
 struct AccessLists {

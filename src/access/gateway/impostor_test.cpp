@@ -4,7 +4,9 @@
 #include <gtest/gtest.h>
 
 #include "access/gateway/test_impostor.hpp"
+#include "codec/tars.hpp"
 #include "net/raw_client.hpp"
+#include "protocol/features.hpp"
 
 namespace hanse::gateway {
 namespace {
@@ -17,6 +19,43 @@ TEST(Impostor, WithATrueHelloWouldGetIn) {
   ASSERT_TRUE(honest.hear(kWelcome));
   honest.say(kMessage, {1, 2}, "group0");
   ASSERT_TRUE(attacked.a.wait_for_messages(1));
+}
+
+struct StatusOfARelease {
+  Hash header{{1}};
+  std::uint64_t features = 0;
+  static void fields(auto& self, auto&& field) {
+    field(2, self.header);
+    field(8, self.features);
+  }
+  Bytes message() const {
+    Bytes bytes{0x10};
+    tars::encode_to(bytes, *this);
+    return bytes;
+  }
+};
+
+TEST(Impostor, WithTheStatusOfTheLastReleaseStaysConnected) {
+  Attacked attacked;
+  Impostor peer(attacked.files, "b", attacked.a.gateway->port());
+  peer.say(kHello, peer.hello(attacked.b, peer.view()));
+  ASSERT_TRUE(peer.hear(kWelcome));
+  peer.say(kMessage, StatusOfARelease{.features = (1U << 24) - 1}.message(), "group0");
+  peer.say(kMessage, {1, 2}, "group0");
+  ASSERT_TRUE(attacked.a.wait_for_messages(2));
+}
+
+TEST(Impostor, WithTheStatusOfAnOlderReleaseIsRejectedUntilItRestarts) {
+  Attacked attacked;
+  Impostor old(attacked.files, "b", attacked.a.gateway->port());
+  old.say(kHello, old.hello(attacked.b, old.view()));
+  ASSERT_TRUE(old.hear(kWelcome));
+  old.say(kMessage, StatusOfARelease{.features = (1U << 22) - 1}.message(), "group0");
+  EXPECT_TRUE(attacked.is_refused(old, "version")) << attacked.a.log_text();
+  Impostor again(attacked.files, "b", attacked.a.gateway->port());
+  ASSERT_TRUE(again.hear(kHello));
+  again.say(kHello, again.hello(attacked.b, again.view()));
+  EXPECT_TRUE(again.wait_for_close());
 }
 
 TEST(Impostor, CannotReplayTheHelloOfAnotherSession) {

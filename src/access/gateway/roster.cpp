@@ -6,7 +6,6 @@
 
 #include "base/cores.hpp"
 #include "net/address.hpp"
-#include "protocol/ports/released_messages.hpp"
 
 namespace hanse::gateway {
 namespace {
@@ -178,7 +177,7 @@ void Roster::release(const Hash& process) {
   home().post([this, process] {
     released_ = {process, Clock::now() + kReleasedFor};
     if (const auto at = admitted_.find(process); at != admitted_.end())
-      at->second.session->dismiss("another gateway at this site is taking over");
+      at->second.session->dismiss({Refusal::duplicate, "another gateway at this site is taking over"});
   });
 }
 
@@ -235,10 +234,10 @@ void Roster::offer(std::shared_ptr<Session> session) {
       const Session& other = *present->second.session;
       if (session->target()) targets_[*session->target()].certificate = present->first;  // it need not be dialled again
       if (other.is_dialed() || is_preferred(other))
-        return session->refuse({Refusal::duplicate, released::kAnotherIsKept});
+        return session->refuse({Refusal::duplicate, kAnotherIsKept});
     }
     if (is_held_elsewhere_(session->certificate()))
-      return session->refuse({Refusal::duplicate, released::kAnotherIsKept});
+      return session->refuse({Refusal::duplicate, kAnotherIsKept});
     session->proceed();
   });
 }
@@ -252,7 +251,7 @@ bool Roster::may_take_over(Session& arrived) {
       note_two_processes(arrived.groups(), fmt::format("{} and {}", other.session->describe(), arrived.describe()),
                          kTwoProcessesFor);
     if (came_later) {
-      arrived.refuse({Refusal::two_processes, fmt::format("{}: the other process is {}", released::kOneKeyInTwoPlaces,
+      arrived.refuse({Refusal::two_processes, fmt::format("{}: the other process is {}", kOneKeyInTwoPlaces,
                                                           other.session->describe())});
       return false;
     }
@@ -298,12 +297,12 @@ void Roster::end_later(std::shared_ptr<Session> session) {
 void Roster::admit(std::shared_ptr<Session> session) {
   home().post([this, session = std::move(session)] {
     if (session->certificate() == released_.first && Clock::now() < released_.second)
-      return session->refuse({Refusal::duplicate, released::kAnotherIsKept});
+      return session->refuse({Refusal::duplicate, kAnotherIsKept});
     if (!session->prove_groups() || !may_take_over(*session)) return;
     make_way_for_nodes_of(*session);
     const auto present = standing_for(*session);
     const Place place = present == admitted_.end() ? Place::stands : place_of(*session, present->second.session);
-    if (place == Place::none) return session->refuse({Refusal::duplicate, released::kAnotherIsKept});
+    if (place == Place::none) return session->refuse({Refusal::duplicate, kAnotherIsKept});
     session->outcome = Session::Outcome::agreed;
     if (place == Place::in_use_by_peer) {
       session->open();
@@ -348,7 +347,9 @@ void Roster::note_ended_early(const Session& session, const Error& why) {
   if (session.target()) targets_[*session.target()].last_problem = why.text;
   std::lock_guard lock(refusals_mutex_);
   const std::string line = fmt::format("connection not accepted by {}: {}", session.describe(), why.text);
-  if (refusal_lines_.take(line, false, Clock::now())) local_.log.warn("{}", line);
+  if (!refusal_lines_.take(line, false, Clock::now())) return;
+  if (why.cause == Cause::unexplained_bye) local_.log.info("{}", line);
+  else local_.log.warn("{}", line);
 }
 
 // What a peer says of our node key.
@@ -360,7 +361,7 @@ void Roster::heed(const Session& session, const Error& why) {
 void Roster::remove(const Hash& certificate, const Session& successor) {
   const auto at = admitted_.find(certificate);
   at->second.session->dismiss(
-      fmt::format("{}: the other process is {}", released::kOneKeyInTwoPlaces, successor.describe()));
+      {Refusal::two_processes, fmt::format("{}: the other process is {}", kOneKeyInTwoPlaces, successor.describe())});
   admitted_.erase(at);
   refresh();
 }

@@ -3,7 +3,7 @@
 #include "access/gateway/session.hpp"
 
 #include "access/gateway/roster.hpp"
-#include "protocol/ports/released_messages.hpp"
+#include "protocol/release_window.hpp"
 
 namespace hanse::gateway {
 namespace {
@@ -11,9 +11,8 @@ namespace {
 // The first byte of a frame's head (docs/internals/wire.md).
 enum Kind : std::uint8_t { kHello = 1, kWelcome = 2, kMessage = 3, kBye = 4 };
 
-// In the place of a group's id, which has no slash. Earlier releases drop such messages.
+// In the place of a group's id, which has no slash.
 constexpr std::string_view kHelloAgain = "/hello", kAcknowledgement = "/ack";
-constexpr int kUnansweredMax = 4;
 
 constexpr std::size_t kByeBytesMax = 500;
 constexpr std::chrono::milliseconds kHandshakeMax{5000};
@@ -22,6 +21,12 @@ std::shared_ptr<const net::FrameBody> body_of(Bytes bytes) {
   return std::make_shared<const net::FrameBody>(std::make_shared<const Bytes>(std::move(bytes)));
 }
 Bytes head_of(Kind kind) { return {kind}; }
+
+Cause cause_of(Refusal reason) {
+  if (reason == Refusal::duplicate || reason == Refusal::itself) return Cause::redundant_session;
+  if (reason == Refusal::own_node_key || reason == Refusal::two_processes) return Cause::duplicate_node_key;
+  return Cause::unspecified;
+}
 
 std::shared_ptr<const net::FrameBody> revision_body(std::uint64_t revision, BytesView hello = {}) {
   Bytes bytes;
@@ -88,7 +93,7 @@ void Session::on_frame(net::Frame frame) {
   }
   if (kind == kBye) {
     const BytesView text = BytesView(frame.body).first(std::min(frame.body.size(), kByeBytesMax));
-    const Cause cause = released::cause_of_bye(as_text(text));
+    const Cause cause = frame.head.size() > 1 ? cause_of(Refusal{frame.head[1]}) : Cause::unexplained_bye;
     return link_->close({Code::refused, fmt::format("closed by the peer: {}", as_text(text)), cause});
   }
   refuse({Refusal::broken, fmt::format("unexpected frame of kind {}", kind)});
@@ -104,6 +109,8 @@ void Session::on_hello(BytesView body) {
     roster_.note_candidate(*this, std::move(admitted.error().proved));
     return refuse(std::move(admitted.error()));
   }
+  if (local_.is_outdated(certificate(), hello->instance))
+    return refuse({Refusal::version, check_peer_features(name(), {}).error().text});
   instance_ = hello->instance;
   peer_hello_ = std::move(*hello);
   groups_ = std::move(*admitted);
@@ -119,11 +126,11 @@ void Session::on_hello(BytesView body) {
 void Session::on_own_certificate(const Instance& instance) {
   if (instance == local_.node.instance) {
     if (target_) roster_.note_itself(*target_);
-    return refuse({Refusal::itself, released::kLeadsToItself});
+    return refuse({Refusal::itself, kLeadsToItself});
   }
   roster_.note_twin(describe());
   Refused refused{Refusal::own_node_key,
-                  fmt::format("the peer uses this node's certificate: {}", released::kOneKeyInTwoPlaces)};
+                  fmt::format("the peer uses this node's certificate: {}", kOneKeyInTwoPlaces)};
   link_->pause();
   if (is_dialed()) say_hello(std::move(refused));
   else refuse(std::move(refused));
@@ -152,13 +159,13 @@ void Session::open() {
 void Session::refuse(Refused refused) {
   outcome = Outcome::refused_by_us;
   roster_.note_refusal({refused.reason, fmt::format("{}: {}", describe(), refused.text)});
-  dismiss(refused.text);
+  dismiss(refused);
 }
 
-void Session::dismiss(const std::string& why) {
-  const std::string text = why.substr(0, kByeBytesMax);
-  link_->send(head_of(kBye), body_of(to_bytes(text)));
-  link_->close({Code::refused, text, released::cause_of_bye(text)});
+void Session::dismiss(const Refused& why) {
+  const std::string text = why.text.substr(0, kByeBytesMax);
+  link_->send(Bytes{kBye, std::to_underlying(why.reason)}, body_of(to_bytes(text)));
+  link_->close({Code::refused, text, cause_of(why.reason)});
 }
 
 void Session::close(std::string why) { link_->close({Code::unreachable, std::move(why)}); }
@@ -199,7 +206,6 @@ void Session::on_revision(bool is_hello, BytesView body) {
 }
 
 void Session::read_on() {
-  peer_has_revisions_ = true;
   link_->loop().post([self = shared_from_this()] {
     if (self->state_ == State::open) self->link_->resume();
   });
@@ -219,20 +225,25 @@ void Session::take_acknowledgement(std::uint64_t revision) {
   read_on();
 }
 
-// A peer that never answers reads only the hello with which a session begins. It gets a new session if it needs one.
 void Session::announce_groups() {
   const std::uint64_t revision = local_.revision;
   if (acknowledged_ == revision) return;
-  if (std::exchange(announced_, revision) != revision) announcements_ = 0;
-  if (!peer_has_revisions_ && announcements_ == kUnansweredMax) {
-    if (!std::ranges::all_of(groups(), [this](const ProvedGroup& proved) { return knows_of(*proved.group); }))
-      close("the peer runs an older release and must reconnect to learn of a new group");
-    return;
-  }
-  announcements_ = std::min(announcements_ + 1, kUnansweredMax);
+  announced_ = revision;
   local_.node.introduce(view(), [self = shared_from_this(), revision](const Result<Bytes>& hello) {
     if (hello) self->link_->send(message_head(kHelloAgain), revision_body(revision, *hello));
   });
+}
+
+// Returns false, and ends the session, if the message is the status of a release that is too old.
+bool Session::check_release(BytesView message) {
+  const auto features = features_in_status(message);
+  if (!features) return true;
+  const auto checked = check_peer_features(name(), *features);
+  is_release_checked_ = checked.has_value();
+  if (checked) return true;
+  local_.set_outdated(certificate(), instance_);
+  refuse({Refusal::version, checked.error().text});
+  return false;
 }
 
 // The group that the frame names says which proved identity speaks; a group that the peer did not prove has none.
@@ -240,6 +251,7 @@ void Session::announce_groups() {
 void Session::on_message(std::string_view group_id, Bytes body) {
   if (group_id.empty()) return local_.processes.on_message(certificate(), std::move(body));
   if (group_id == kHelloAgain || group_id == kAcknowledgement) return on_revision(group_id == kHelloAgain, body);
+  if (!is_release_checked_ && !check_release(body)) return;
   std::unique_lock lock(groups_mutex_);
   const auto found = std::ranges::find_if(groups_, [&](const auto& one) { return one.group->group_id == group_id; });
   const auto [group, from] = found == groups_.end() ? ProvedGroup() : *found;

@@ -50,6 +50,15 @@ struct Local {
     std::lock_guard lock(lists_mutex);
     return own_certificates.contains(certificate);
   }
+  // A process whose release is too old is rejected in the handshake until it restarts.
+  void set_outdated(const Hash& certificate, const Instance& instance) {
+    const std::lock_guard lock(lists_mutex);
+    outdated[certificate] = instance;
+  }
+  bool is_outdated(const Hash& certificate, const Instance& instance) const {
+    const std::lock_guard lock(lists_mutex);
+    return outdated.contains(certificate) && outdated.at(certificate) == instance;
+  }
 
   void warn_if_refused(const net::TlsContext& context) const {
     if (const auto own = context.check_own_certificate(); !own)
@@ -62,11 +71,12 @@ struct Local {
   NodeIdentity node;
   Log log;
   std::atomic<std::uint64_t> not_member_drops = 0, not_connected_drops = 0;
-  mutable std::mutex lists_mutex;  // of the next four
+  mutable std::mutex lists_mutex;  // of the next five
   std::vector<LocalGroupPtr> groups_now;
   std::shared_ptr<const AccessLists> lists;
   std::shared_ptr<const net::TlsContext> tls_now;
   std::set<Hash> own_certificates;
+  std::map<Hash, Instance> outdated;
 };
 
 class Session : public std::enable_shared_from_this<Session> {
@@ -81,7 +91,7 @@ class Session : public std::enable_shared_from_this<Session> {
   void welcome();                             // accepted: what is sent after this is taken by the peer
   void open();                                // from now on messages are handed over
   void refuse(Refused refused);               // any thread: says why, and closes
-  void dismiss(const std::string& why);       // any thread: says why, and closes what was open
+  void dismiss(const Refused& why);           // any thread: says why, and closes what was open
   void close(std::string why);                // any thread
 
   // Any thread; false: dropped. Without a group it is a message between the processes.
@@ -116,6 +126,7 @@ class Session : public std::enable_shared_from_this<Session> {
   void on_frame(net::Frame frame);
   void on_hello(BytesView body);
   void on_own_certificate(const Instance& instance);
+  bool check_release(BytesView message);
   void on_message(std::string_view group_id, Bytes body);
   void on_revision(bool is_hello, BytesView body);
   void read_on();
@@ -128,15 +139,14 @@ class Session : public std::enable_shared_from_this<Session> {
   std::optional<std::size_t> target_;
   State state_ = State::expects_hello;
   Instance instance_;
+  bool is_release_checked_ = false;
   mutable std::mutex groups_mutex_;
   std::vector<ProvedGroup> groups_;
 
   // The roster's loop owns these from the session's admission on.
   Hello peer_hello_;
   std::uint64_t peer_revision_ = 0, announced_ = 0, acknowledged_ = 0;
-  int announcements_ = 0;  // of the revision `announced_`
   net::TokenBucket revision_rate_{200, std::chrono::steady_clock::now()};
-  bool peer_has_revisions_ = false;  // else it may be of a release that drops them
 };
 
 }  // namespace hanse::gateway

@@ -7,7 +7,14 @@
 namespace hanse::port {
 namespace {
 
-using EncodedError = std::pair<Code, std::string>;
+struct EncodedError : Error {
+  static void fields(auto& self, auto&& field) {
+    field(0, tars::required(self.code));
+    field(1, tars::required(self.text));
+    field(2, self.cause);
+    field(3, self.block_number);
+  }
+};
 
 std::unexpected<Error> link_is_busy() {
   return fail(Code::rate_limited, "the link between the node and its service is overloaded; retry later");
@@ -59,7 +66,7 @@ Result<void> Channel::receive(BytesView encoded_head, Bytes body, const Serve& s
       break;
     case FrameKind::error: {
       auto error = TRY(tars::decode<EncodedError>(body));
-      if (RawReply reply = take(head.sequence)) reply(std::unexpected(Error{error.first, std::move(error.second)}));
+      if (RawReply reply = take(head.sequence)) reply(std::unexpected(Error(std::move(error))));
       break;
     }
   }
@@ -94,7 +101,7 @@ void Channel::answer(std::uint64_t sequence, Result<EncodedReply> result) {
     if (write(head, std::make_shared<const Bytes>(std::move(result->body)), {.may_drop = true})) return;
     result = bytes > kBodyBytesMax ? too_long(bytes) : link_is_busy();
   }
-  const EncodedError error{result.error().code, std::move(result.error().text)};
+  const EncodedError error{std::move(result.error())};
   write({.kind = FrameKind::error, .sequence = sequence}, std::make_shared<const Bytes>(tars::encode(error)), {});
 }
 

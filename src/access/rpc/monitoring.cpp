@@ -121,6 +121,7 @@ void write_problems(JsonWriter& json, const std::vector<Problem>& problems) {
   for (const Problem& problem : problems) {
     json.begin_object().key("problem").text(port::name_of(problem.kind));
     json.key("severity").text(rpc::name_of(problem.severity));
+    if (!problem.subject.empty()) json.key("subject").text(problem.subject);
     json.key("text").text(problem.text).key("fix").text(problem.fix).end_object();
   }
   json.end_array();

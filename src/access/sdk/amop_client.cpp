@@ -60,7 +60,7 @@ Result<std::optional<AmopClient::Received>> AmopClient::ask(WireType type, std::
 Result<std::string> AmopClient::ask_about_private(WireType type, std::string_view payload) {
   auto answer = TRY(ask(type, payload, kNodeAnswersWithin));
   if (!answer)
-    return fail(Code::not_supported, "the node did not respond; it may run an older release without private topics");
+    return fail(Code::timeout, "the node did not respond");
   if (answer->status != 0) return fail(Code::refused, "{}", answer->payload);
   return std::move(answer->payload);
 }

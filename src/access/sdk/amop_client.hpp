@@ -27,7 +27,7 @@ class AmopClient {
   static Result<AmopClient> connect(const net::ServerUrl& url);
 
   // Proves ownership of a key. Call it once per private topic, before using the topic. Fails with refused (with the
-  // node's message), or with not_supported on an older node.
+  // node's message), or with timeout.
   Result<amop::Rights> show_key(const KeyPair& key, const std::string& topic);
   Result<void> set_list(const KeyPair& owner, amop::AccessList list);
 

@@ -8,7 +8,6 @@
 #include "codec/abi.hpp"
 #include "codec/json_document.hpp"
 #include "codec/json_writer.hpp"
-#include "protocol/ports/released_messages.hpp"
 
 namespace hanse::sdk {
 namespace {
@@ -31,8 +30,11 @@ Error error_of(const simdjson::dom::object& object) {
     const auto custom = output ? abi::custom_error_text(*output) : std::nullopt;
     if (custom) text += ": " + *custom;
   }
-  Error error = released::error_from_rpc(std::in_range<std::int32_t>(code) ? static_cast<std::int32_t>(code) : 0,
-                                         std::move(text));
+  constexpr std::int64_t kMethodNotFound = -32601;
+  Error error{.code = Code::refused, .text = std::move(text)};
+  error.rpc_code = std::in_range<std::int32_t>(code) ? static_cast<std::int32_t>(code) : 0;
+  if (code == kMethodNotFound) error.cause = Cause::unknown_method;
+  if (error.text.starts_with("txpool is full")) error.cause = Cause::web3_pool_full;  // geth has no code for it.
   if (code == kReverted) error.code = Code::execution_reverted;
   for (const Code kept : {Code::block_limit_failed, Code::insufficient_funds})
     if (code == static_cast<std::int64_t>(kept)) error.code = kept;

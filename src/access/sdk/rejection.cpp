@@ -67,6 +67,8 @@ Error describe_rejection(const net::Endpoint& endpoint, const net::HttpResponse&
   if (response.status == kHttpTooManyRequests)
     return {Code::rate_limited,
             fmt::format("rate limit exceeded: {}; try again in {} s", status, retry_after(response).count())};
+  if (response.status == 413)
+    return {Code::bad_encoding, status + "; the request is too large for this port", Cause::request_too_large};
   if (response.status != 403) return {Code::bad_encoding, status + "; check that this is a JSON-RPC port"};
   if (endpoint.tls()) return {Code::refused, status};
   const std::string fix = endpoint.source() == net::CredentialSource::environment

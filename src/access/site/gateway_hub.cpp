@@ -83,12 +83,7 @@ void GatewayHub::start_group(const std::string& group_id, const NodeId& node_id)
     const std::lock_guard lock(mutex_);
     groups_[group].node_id = node_id;
     groups_[group].is_stopped = false;
-    for (const auto& [id, gateway] : gateways_) {
-      if (gateway.follows_groups) assign(*gateway.channel);
-      else
-        LinkWire::notify(*gateway.channel,
-                         Bye{"this gateway runs an older release and must reconnect to serve a new group"});
-    }
+    for (const auto& [id, gateway] : gateways_) assign(*gateway.channel);
   }
   // Replay the routes that remain: a gateway may not yet have reported them lost when the group last stopped.
   for (const NodeId& peer : peer_routes_[group].all()) groups_[group].on_peer(peer, true);
@@ -97,17 +92,16 @@ void GatewayHub::start_group(const std::string& group_id, const NodeId& node_id)
 void GatewayHub::stop_group(const std::string& group_id) {
   const std::lock_guard lock(mutex_);
   groups_[index_of(group_id)].is_stopped = true;
-  for (const auto& [id, gateway] : gateways_)
-    if (gateway.follows_groups) assign(*gateway.channel);
+  for (const auto& [id, gateway] : gateways_) assign(*gateway.channel);
 }
 
 // The assignment comes last: the gateway starts with it.
-std::unique_ptr<Endpoint> GatewayHub::join(std::shared_ptr<port::Channel> channel, bool follows_groups) {
+std::unique_ptr<Endpoint> GatewayHub::join(std::shared_ptr<port::Channel> channel) {
   drop_old_messages();
   tell_members();
   for (const Members& members : members_) ToGatewayWire::notify(*channel, members);
   const std::lock_guard lock(mutex_);
-  const Gateway& joined = gateways_[++last_id_] = {std::move(channel), follows_groups};
+  const Gateway& joined = gateways_[++last_id_] = {std::move(channel)};
   tell_held_elsewhere();
   assign(*joined.channel);
   return std::make_unique<GatewayEnd>(*this, last_id_);

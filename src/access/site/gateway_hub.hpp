@@ -30,8 +30,8 @@ class GatewayHub final : public gateway::PeerNetwork {
   GatewayHub(gateway::GatewayConfig config, std::shared_ptr<const net::TlsContext> tls, gateway::NodeIdentity node,
              std::vector<RelayedGroup> groups, gateway::ProcessMessages processes);
 
-  // Adds a gateway. The hub must outlive the endpoint. Without `follows_groups`, it must reconnect when a group starts.
-  std::unique_ptr<Endpoint> join(std::shared_ptr<port::Channel> channel, bool follows_groups = true);
+  // Adds a gateway. The hub must outlive the endpoint.
+  std::unique_ptr<Endpoint> join(std::shared_ptr<port::Channel> channel);
   std::size_t gateway_count() const;  // Counts the gateways that are listening.
 
   // Call these on the endpoints' thread. A stopped group keeps its index and callbacks.
@@ -51,7 +51,6 @@ class GatewayHub final : public gateway::PeerNetwork {
   class GatewayEnd;
   struct Gateway {
     std::shared_ptr<port::Channel> channel;
-    bool follows_groups = true;
     std::optional<GatewayReport> report;
     std::vector<Hash> held_elsewhere;  // as it was told
     TimeMs heard_ms = 0;

@@ -8,6 +8,7 @@
 #include "access/auth/policy/policy_files.hpp"
 #include "access/gateway/gateway.hpp"
 #include "access/port/balancer.hpp"
+#include "access/rpc/version.hpp"
 #include "net/http/http_server.hpp"
 
 namespace hanse::site {
@@ -20,11 +21,10 @@ inline constexpr std::uint16_t kLinkVersion = 1, kOldestLinkVersion = 1;
 
 struct Hello {
   std::uint16_t version = kLinkVersion, oldest_version = kOldestLinkVersion;  // that the sender speaks
-  std::string build, chain_id;
+  std::string build = kVersion, chain_id;
   std::vector<port::GroupName> groups;  // of a node
   amop::Identity amop;                  // of a node
-  bool follows_groups = false;          // of a service: it takes groups that come and go during a link
-  bool handles_access = false;          // A node sends ClientAccess; an RPC service enforces it.
+  bool follows_groups = true, handles_access = true;  // Only release 0.4.0 reads these.
   Bytes progress = {};                  // of a service: the last Progress that it received for this node
   static void fields(auto& self, auto&& field) {
     field(1, self.version), field(2, self.oldest_version), field(3, self.build), field(4, self.chain_id);
@@ -95,7 +95,7 @@ using AmopWire =
 
 struct GroupStates {
   std::vector<port::GroupState> states;  // in the order of `groups`
-  std::vector<port::GroupName> groups;   // those of the hello, then later ones; empty: those of the hello
+  std::vector<port::GroupName> groups;   // those of the hello, then later ones
   static void fields(auto& self, auto&& field) { field(1, self.states), field(2, self.groups); }
 };
 struct ClientTls {
@@ -203,7 +203,7 @@ struct Assignment {
   std::vector<std::string> peers, allow, deny;
   net::TlsFiles tls;
   std::uint64_t frame_bytes_max = 0, queue_bytes_max = 0, peer_bytes_per_second_max = 0;
-  std::vector<AssignedGroup> groups;  // empty: those of the hello, which all run
+  std::vector<AssignedGroup> groups;
   static void fields(auto& self, auto&& field) {
     field(1, self.instance), field(2, self.node_ids), field(3, self.peers), field(4, self.allow);
     field(5, self.deny), field(6, self.tls), field(7, self.frame_bytes_max), field(8, self.queue_bytes_max);

@@ -104,7 +104,6 @@ void NodeDialer::set_ready() {
 std::optional<std::string> NodeDialer::link_error() const {
   const std::lock_guard lock(mutex_);
   if (!link_error_) return std::nullopt;
-  // released::is_about_link_to() relies on the colon after the address.
   return fmt::format("no link to the node at {}: {}", address_, *link_error_);
 }
 

@@ -30,8 +30,9 @@ class NodeDialer {
 
   // Any thread. A link is ready when the service has all that it needs from the node.
   void set_ready();
-  // Returns why the link is not ready, or nothing. Commands search the text for "host:port:".
+  // Returns why the link is not ready, or nothing.
   std::optional<std::string> link_error() const;
+  const std::string& address() const { return address_; }
   void wait_for_first_attempt(std::chrono::steady_clock::time_point until) const;
 
  private:

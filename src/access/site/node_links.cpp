@@ -15,7 +15,7 @@ Result<void> NodeLinks::open(const ServiceConfig& config, std::size_t threads_pe
   for (std::size_t node = 0; node < config.nodes.size(); ++node) {
     auto address = TRY(net::parse_host_port(config.nodes[node]));
     LinkSide side{
-        {.build = kVersion, .chain_id = config.chain_id, .follows_groups = true, .handles_access = true},
+        {.chain_id = config.chain_id},
         Role::node,
         link,
         metrics,
@@ -55,7 +55,8 @@ std::vector<port::Problem> NodeLinks::problems(port::Severity severity) const {
     if (auto link_error = dialer->link_error())
       found.push_back({port::ProblemKind::site_link, severity, std::move(*link_error),
                        "start the node if it is down; otherwise check that the chain ID, [site] settings and "
-                       "certificates match on both sides"});
+                       "certificates match on both sides",
+                       dialer->address()});
   return found;
 }
 

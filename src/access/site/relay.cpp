@@ -41,8 +41,6 @@ void Relay::handle(Assignment assignment) {
 
 Result<void> Relay::assign(Assignment assignment) {
   auto tls = TRY(net::TlsContext::from(std::move(assignment.tls), net::TlsPeers::nodes));
-  if (assignment.groups.empty())
-    for (const port::GroupName& name : node_.hello.groups) assignment.groups.push_back({name});
   if (assignment.node_ids.size() != assignment.groups.size() || assignment.groups.size() > members_.size())
     return fail(Code::bad_frame, "the node sent an inconsistent list of groups");
   std::unique_lock lock(told_mutex_);

@@ -71,29 +71,16 @@ class BrokerServer final : public Endpoint {
 
 class RpcHub::RpcEnd final : public Endpoint {
  public:
-  RpcEnd(RpcHub& hub, std::shared_ptr<port::Channel> channel, std::string name,
-         std::optional<std::size_t> fixed_group_count, bool handles_access)
-      : hub_(hub),
-        channel_(std::move(channel)),
-        name_(std::move(name)),
-        fixed_group_count_(fixed_group_count),
-        handles_access_(handles_access) {
+  RpcEnd(RpcHub& hub, std::shared_ptr<port::Channel> channel, std::string name)
+      : hub_(hub), channel_(std::move(channel)), name_(std::move(name)) {
     if (hub.offer_.amop) amop_ = std::make_unique<BrokerServer>(*hub.offer_.amop, channel_);
   }
   ~RpcEnd() override {
     const std::lock_guard lock(hub_.mutex_);
     std::erase(hub_.channels_, channel_);
-    std::erase(hub_.access_channels_, channel_);
   }
 
   void serve(const port::Head& head, BytesView body, port::RawReply reply) override {
-    if (!handles_access_ && hub_.restricts_clients_) {
-      amop_.reset();
-      port::refuse(reply, {Code::refused, fmt::format("the RPC service {} runs a version without access control, which "
-                                                      "its node requires; upgrade the service",
-                                                      name_)});
-      return;
-    }
     if (head.port == port::PortId::amop && amop_) return amop_->serve(head, body, std::move(reply));
     if (!reply) return;
     const ServedGroup* group = hub_.group_at(head.group);
@@ -110,9 +97,8 @@ class RpcHub::RpcEnd final : public Endpoint {
   void tick() override {
     GroupStates now;
     while (const ServedGroup* group = hub_.group_at(now.states.size())) {
-      if (now.states.size() == fixed_group_count_) break;
       now.states.push_back({group->number(), group->is_serving(), group->is_stopped()});
-      if (!fixed_group_count_) now.groups.push_back(group->name);
+      now.groups.push_back(group->name);
     }
     if (now.states != states_.states) ToRpcWire::notify(*channel_, states_ = std::move(now));
     Neighbours around{hub_.offer_.neighbours()};
@@ -123,23 +109,17 @@ class RpcHub::RpcEnd final : public Endpoint {
   RpcHub& hub_;
   const std::shared_ptr<port::Channel> channel_;
   const std::string name_;
-  const std::optional<std::size_t> fixed_group_count_;
-  const bool handles_access_;
   std::unique_ptr<Endpoint> amop_;
   GroupStates states_;  // As last sent to the service.
   Neighbours neighbours_;
 };
 
 // The TLS files are sent last, because the service becomes ready when it receives them.
-std::unique_ptr<Endpoint> RpcHub::join(std::shared_ptr<port::Channel> channel, std::string name,
-                                       std::optional<std::size_t> fixed_group_count, bool handles_access) {
-  auto end = std::make_unique<RpcEnd>(*this, channel, std::move(name), fixed_group_count, handles_access);
+std::unique_ptr<Endpoint> RpcHub::join(std::shared_ptr<port::Channel> channel, std::string name) {
+  auto end = std::make_unique<RpcEnd>(*this, channel, std::move(name));
   end->tick();
   const std::lock_guard lock(mutex_);
-  if (handles_access) {
-    ToRpcWire::notify(*channel, client_access_);
-    access_channels_.push_back(channel);
-  }
+  ToRpcWire::notify(*channel, client_access_);
   ToRpcWire::notify(*channel, client_tls_);
   channels_.push_back(std::move(channel));
   return end;
@@ -162,9 +142,8 @@ std::size_t RpcHub::service_count() const {
 
 void RpcHub::set_client_access(ClientAccess access) {
   const std::lock_guard lock(mutex_);
-  restricts_clients_ = access.has_policy() || access.has_web3_tls();
   client_access_ = std::move(access);
-  for (const auto& channel : access_channels_) ToRpcWire::notify(*channel, client_access_);
+  for (const auto& channel : channels_) ToRpcWire::notify(*channel, client_access_);
 }
 
 void RpcHub::set_client_tls(net::TlsFiles files) {

@@ -32,10 +32,7 @@ class RpcHub {
   RpcHub(RpcOffer offer, Registry& metrics, Log log)
       : offer_(std::move(offer)), log_(metrics, std::move(log)), groups_(offer_.groups.begin(), offer_.groups.end()) {}
 
-  // Adds a service. If it cannot follow group changes, it sees only the first `fixed_group_count`, those in the hello.
-  // If it does not handle access control, its calls are rejected while the node restricts its clients.
-  std::unique_ptr<Endpoint> join(std::shared_ptr<port::Channel> channel, std::string name,
-                                 std::optional<std::size_t> fixed_group_count = {}, bool handles_access = false);
+  std::unique_ptr<Endpoint> join(std::shared_ptr<port::Channel> channel, std::string name);  // Adds a service.
   void add_group(ServedGroup group);  // A stopped group keeps its index.
   std::size_t service_count() const;
   void set_client_tls(net::TlsFiles files);  // for the port of FISCO BCOS's clients
@@ -47,12 +44,11 @@ class RpcHub {
 
   const RpcOffer offer_;
   port::CallLog log_;
-  mutable std::mutex mutex_;  // Guards the next five members.
+  mutable std::mutex mutex_;  // Guards the next four members.
   std::deque<ServedGroup> groups_;
-  std::vector<std::shared_ptr<port::Channel>> channels_, access_channels_;  // All, and those that handle access.
+  std::vector<std::shared_ptr<port::Channel>> channels_;
   ClientTls client_tls_;
   ClientAccess client_access_;
-  std::atomic<bool> restricts_clients_ = false;
 };
 
 }  // namespace hanse::site

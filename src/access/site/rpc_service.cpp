@@ -25,7 +25,7 @@ struct GroupHealth {
       else if (problems.empty())
         problems.push_back(
             {port::ProblemKind::site_link, Severity::not_ready, found.error().text,
-             "check that the nodes in [site] nodes host every group in [groups] of this service's config.ini"});
+             "check that the nodes in [site] nodes host every group in [groups] of this service's config.ini", "groups"});
       std::ranges::move(gate.problems(), std::back_inserter(problems));
       for (port::Problem& problem : problems) problem.severity = std::min(problem.severity, Severity::not_ready);
       reply(std::move(problems));
@@ -112,9 +112,7 @@ class RpcService final : public Service {
   class NodeEnd final : public Endpoint {
    public:
     NodeEnd(RpcService& service, std::size_t node, NodeDialer& dialer, const Peer& peer)
-        : service_(service), node_(node), dialer_(dialer), peer_(peer) {
-      if (!peer.hello.handles_access) handle(ClientAccess());
-    }
+        : service_(service), node_(node), dialer_(dialer), peer_(peer) {}
     ~NodeEnd() override {
       if (is_up_) {
         service_.broker_->node_down(node_);

@@ -76,25 +76,5 @@ TEST_F(ServiceAccessTest, AcceptsANodeThatLeavesTlsToAProxy) {
   EXPECT_TRUE(access.set_node(0, from_node));
 }
 
-// Returns the error of a call to a hub without groups.
-Code error_from_hub(ClientAccess access, bool service_handles_access) {
-  Registry metrics;
-  RpcHub hub({}, metrics, Log());
-  port::TestLink link;
-  const auto endpoint = hub.join(link.node.channel, "rpc0", {}, service_handles_access);
-  link.node.serve = std::bind_front(&Endpoint::serve, endpoint.get());
-  hub.set_client_access(std::move(access));
-  port::Answers<port::GetHead::Reply> answers;
-  port::NodeWire::call(*link.service.channel, port::GetHead{}, 1'000, answers.reply());
-  link.pass_all();
-  return answers.at(0).error().code;
-}
-
-TEST(RpcHubAccess, RejectsTheCallsOfAServiceThatWouldIgnoreThePolicy) {
-  EXPECT_EQ(error_from_hub(access_with_role("one"), false), Code::refused);
-  EXPECT_EQ(error_from_hub(access_with_role("one"), true), Code::group_not_found);
-  EXPECT_EQ(error_from_hub({}, false), Code::group_not_found);
-}
-
 }  // namespace
 }  // namespace hanse::site

@@ -3,6 +3,7 @@
 #include "access/site/site_link.hpp"
 
 #include "crypto/x509/x509.hpp"
+#include "protocol/release_window.hpp"
 
 namespace hanse::site {
 namespace {
@@ -26,7 +27,6 @@ class SiteLink : public std::enable_shared_from_this<SiteLink> {
     const std::string name = link_->peer().name();
     Hello own = side_.hello;
     if (side_.groups) own.groups = side_.groups();
-    groups_told_ = own.groups.size();
     if (side_.node_progress) own.progress = *side_.node_progress;
     if (!is_name_for(side_.peer_role, name))
       refuse(fmt::format("{} does not have the {} role that this port requires", name, name_of(side_.peer_role)));
@@ -48,6 +48,10 @@ class SiteLink : public std::enable_shared_from_this<SiteLink> {
     if (hello.version < own.oldest_version || hello.oldest_version > own.version)
       return refuse(fmt::format("versions {} and {} use incompatible site protocols; upgrade the process that runs {}",
                                 hello.build, own.build, hello.version < own.version ? hello.build : own.build));
+    if (const auto checked = check_peer_build(link_->peer().name(), hello.build); !checked) {
+      refuse(checked.error().text);
+      return;
+    }
     if (hello.chain_id != own.chain_id)
       return refuse(fmt::format("chain ID mismatch: \"{}\" and \"{}\"", hello.chain_id, own.chain_id));
     const auto checked = side_.progress ? side_.progress->check(link_->peer().name(), hello.progress) : Result<void>();
@@ -56,7 +60,7 @@ class SiteLink : public std::enable_shared_from_this<SiteLink> {
     link_->set_body_bytes_max(port::kBodyBytesMax);
     side_.log.info("linked to {} at {}, build {}", link_->peer().name(), link_->remote(), hello.build);
     meters_.emplace(side_.metrics, label_);
-    endpoint_ = side_.on_open({link_->peer().name(), std::move(hello), channel_, groups_told_});
+    endpoint_ = side_.on_open({link_->peer().name(), std::move(hello), channel_});
     link_up_metric(side_.metrics, label_).add(1);
   }
 
@@ -150,7 +154,6 @@ class SiteLink : public std::enable_shared_from_this<SiteLink> {
       std::make_shared<port::Channel>(std::bind_front(&SiteLink::write, this));
   std::optional<Meters> meters_;  // Set on hello, before other threads can use the channel.
   std::unique_ptr<Endpoint> endpoint_;
-  std::size_t groups_told_ = 0;
   Progress sent_progress_;
   TimeMs age_ms_ = 0;
 };

@@ -15,7 +15,6 @@ struct Peer {
   std::string name;  // in its certificate
   Hello hello;
   std::shared_ptr<port::Channel> channel;
-  std::size_t groups_told = 0;  // The number of groups in our own hello.
 };
 
 struct LinkSide {

@@ -10,6 +10,7 @@
 #include "access/site/rpc_hub.hpp"
 #include "access/site/service_listener.hpp"
 #include "net/tls/test_certificates.hpp"
+#include "os/poll_until.hpp"
 
 namespace hanse::site {
 namespace {
@@ -42,7 +43,7 @@ struct SiteLinks : testing::Test {
   void listen(net::LinkConfig config) {
     const auto on_open = [this](const Peer& peer) { return hub.join(peer.channel, peer.name); };
     listener = ServiceListener::start("127.0.0.1", 0, 1,
-                                      {{.build = "new"}, Role::rpc, std::move(config), metrics, Log(), on_open})
+                                      {{}, Role::rpc, std::move(config), metrics, Log(), on_open})
                    .value();
   }
   // Why there is no link; empty: there is one.
@@ -109,7 +110,16 @@ TEST_F(SiteLinks, JoinBuildsThatShareAVersionAndNameTheOneThatIsTooOld) {
   EXPECT_TRUE(
       dial(rpc, {.version = 0, .oldest_version = 0, .build = "old"}).contains("upgrade the process that runs old"));
   EXPECT_TRUE(dial(rpc, {.chain_id = "another"}).contains("\"another\""));
-  EXPECT_EQ(dial(rpc, {.version = kLinkVersion + 1, .build = "later"}), "");
+  EXPECT_EQ(dial(rpc, {.version = kLinkVersion + 1, .build = "9.0.0"}), "");
+}
+
+TEST_F(SiteLinks, RejectABuildBeforeTheLastRelease) {
+  const auto rpc = config_of("rpc0", Role::rpc);
+  listen(config_of("node0", Role::node));
+  dial(rpc, {.build = "0.3.0+20270104115337.47960012"});
+  ASSERT_TRUE(poll_until(kPatience, [&] { return dialer->link_error().has_value(); }));
+  EXPECT_TRUE(dialer->link_error()->contains("rpc0 runs a release before 0.4.0")) << *dialer->link_error();
+  EXPECT_EQ(hub.service_count(), 0U);
 }
 
 TEST_F(SiteLinks, AnRpcServiceGetsNothingSigned) {

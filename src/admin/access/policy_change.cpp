@@ -126,7 +126,7 @@ std::string why_not_in_force(const PolicyEnforcer& enforcer) {
   const auto found = std::ranges::find(*problems, "access_control", &NodeProblem::name);
   if (found != problems->end()) return found->text;
   return enforcer.stands_by ? "it is a standby, and would take over with its old policy"
-                            : "check its log; a process of an older release must be restarted";
+                            : "check its log";
 }
 
 void wait_for_policies(PolicyRollout& rollout, const std::string& folder, PolicyReport& report) {

@@ -211,10 +211,10 @@ Result<void> plan_org_distrust(const std::string& folder, const std::string& org
 
 }  // namespace
 
-Result<CertificateReport> enter_chain(const std::string& folder, const Invitation& chain, bool force,
+Result<CertificateReport> enter_chain(const std::string& folder, const Invitation& chain, Risks accepted,
                                       std::span<const NodeRequest> founders) {
   const PkiChange command{
-      .folder = folder, .operation = "chain assemble or join", .scope = PkiScope::membership, .force = force};
+      .folder = folder, .operation = "chain assemble or join", .scope = PkiScope::membership, .accepted = accepted};
   return run_pki_change(command,
                         [&](const Nodes& nodes, CertificateChange& change, CertificateReport&) -> Result<void> {
                           for (const node::NodeConfig& node : nodes) {
@@ -257,9 +257,9 @@ Result<CertificateReport> trust(const std::string& folder, const NodeRequest& ne
 }
 
 Result<CertificateReport> distrust(const std::string& folder, const std::string& organisation,
-                                   const std::vector<std::string>& addresses, bool force) {
+                                   const std::vector<std::string>& addresses, Risks accepted) {
   const PkiChange command{
-      .folder = folder, .operation = "org distrust " + organisation, .runs_once = true, .force = force};
+      .folder = folder, .operation = "org distrust " + organisation, .runs_once = true, .accepted = accepted};
   return run_pki_change(command, std::bind_front(plan_org_distrust, folder, organisation, addresses));
 }
 

@@ -13,7 +13,7 @@ namespace hanse::admin {
 
 // Installs the invitation in all nodes of the directory, or in none. A node that has blocks keeps its genesis. Errors:
 // bad_config, wrong_genesis, io. The requests of `founders` supply the names of their governors.
-Result<CertificateReport> enter_chain(const std::string& folder, const Invitation& chain, bool force = false,
+Result<CertificateReport> enter_chain(const std::string& folder, const Invitation& chain, Risks accepted = {},
                                       std::span<const NodeRequest> founders = {});
 // Returns an invitation to `groups`, or by default to the groups with which the chain was created. It lists `peers`, or
 // by default the nodes and their peers. Errors: bad_config (no address to give), group_not_found, io.
@@ -27,6 +27,6 @@ Result<CertificateReport> trust(const std::string& folder, const NodeRequest& ne
 // dialling `addresses`. Errors: refused (it is the local organisation, or a group would lose its quorum), not_found,
 // io, bad_certificate.
 Result<CertificateReport> distrust(const std::string& folder, const std::string& organisation,
-                                   const std::vector<std::string>& addresses, bool force = false);
+                                   const std::vector<std::string>& addresses, Risks accepted = {});
 
 }  // namespace hanse::admin

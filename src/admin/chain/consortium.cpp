@@ -85,7 +85,7 @@ Result<AssembledChain> assemble_chain(const AssembleRequest& options) {
   TRY(plan_for_own_nodes(nodes, plan));
   const auto assembly = TRY(assemble(std::move(plan), std::move(requests)));
   TRY(check_own_nodes(nodes, assembly.chain));
-  const auto entered = TRY(enter_chain(options.folder, assembly.chain, options.force, assembly.nodes));
+  const auto entered = TRY(enter_chain(options.folder, assembly.chain, options.accepted, assembly.nodes));
   return AssembledChain{assembly, entered};
 }
 
@@ -96,10 +96,10 @@ Result<Invitation> write_invitation(const std::string& folder, const std::vector
   return chain;
 }
 
-Result<JoinedChain> join_chain(const std::string& folder, const std::string& file, bool force) {
+Result<JoinedChain> join_chain(const std::string& folder, const std::string& file, Risks accepted) {
   const auto saved = TRY(read_small_file(file));
   const auto chain = TRY(read_invitation(saved, file));
-  const auto entered = TRY(enter_chain(folder, chain, force));
+  const auto entered = TRY(enter_chain(folder, chain, accepted));
   return JoinedChain{chain, entered};
 }
 
@@ -122,7 +122,7 @@ Result<DistrustedOrganisation> distrust_organisation(const OrganisationTrustRequ
     const auto requests = TRY(load_requests({options.who}));
     organisation = requests.front().request.organisation;
   }
-  const auto done = TRY(distrust(options.folder, organisation, addresses_of(organisation, options), options.force));
+  const auto done = TRY(distrust(options.folder, organisation, addresses_of(organisation, options), options.accepted));
   return DistrustedOrganisation{organisation, nodes, done};
 }
 

@@ -38,7 +38,7 @@ struct AssembleRequest {
   std::vector<std::string> requests;  // the request files of all nodes, in any order
   ChainPlan plan;                     // its chain id and groups are taken from the local nodes
   bool open = false;                  // without a committee
-  bool force = false;                 // skips the quorum check
+  Risks accepted = {};
 };
 struct AssembledChain {
   Assembly assembly;
@@ -56,12 +56,12 @@ struct JoinedChain {
   CertificateReport report;
 };
 // Installs the invitation in `file` in the local nodes.
-Result<JoinedChain> join_chain(const std::string& folder, const std::string& file, bool force);
+Result<JoinedChain> join_chain(const std::string& folder, const std::string& file, Risks accepted);
 
 struct OrganisationTrustRequest {
   std::string folder;
   std::string who;     // the request file of one of its nodes; distrust also accepts the organisation's name
-  bool force = false;  // skips the quorum check
+  Risks accepted = {};
 };
 struct TrustedOrganisation {
   NodeRequest newcomer;

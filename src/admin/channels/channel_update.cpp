@@ -23,7 +23,7 @@ namespace hanse::fabric {
 namespace {
 
 constexpr auto kSettleTime = std::chrono::seconds(3);  // for orderers that have just started to connect
-constexpr const char* kForceHint = "to send the update anyway, add --accept outage";
+constexpr const char* kOutageHint = "to send the update anyway, add --accept outage";
 
 // The addresses of the next configuration's consenters, by their state.
 struct ConsenterSurvey {
@@ -82,7 +82,7 @@ ConsenterSurvey survey_consenters(LocalNetwork& network, const LocalNode& from, 
 Result<std::string> check_update_safety(LocalNetwork& network, const LocalNode& from, const ChannelConfig& current,
                                         const ChannelConfig& next) {
   if (next.peers.empty())
-    return fail(Code::refused, "channel {} would have no peer organisation; {}", next.id, kForceHint);
+    return fail(Risk::outage, "channel {} would have no peer organisation; {}", next.id, kOutageHint);
   const auto orderer_organisations = [](const ChannelConfig& config) {
     return config.tree.channel_group.groups.at(kOrderer).groups;
   };
@@ -94,11 +94,11 @@ Result<std::string> check_update_safety(LocalNetwork& network, const LocalNode& 
     const ConsenterSurvey survey = survey_consenters(network, from, current, next);
     if (!survey.revoked.empty())
       return fail(
-          Code::refused,
+          Risk::outage,
           "the update revokes the identity of the consenter {}. It would still vote and receive blocks, but peers "
           "would reject the blocks that it signs. Remove it with --remove-consenter, or restart it with a new "
           "certificate first; {}",
-          fmt::join(survey.revoked, ", "), kForceHint);
+          fmt::join(survey.revoked, ", "), kOutageHint);
     if (keeps_consenters || survey.voting.size() >= quorum) return "";
     if (survey.voting.size() + survey.joining.size() >= quorum)
       return fmt::format(
@@ -106,10 +106,10 @@ Result<std::string> check_update_safety(LocalNetwork& network, const LocalNode& 
           "configuration block and has caught up",
           fmt::join(survey.joining, ", "));
     if (std::chrono::steady_clock::now() > deadline)
-      return fail(Code::refused,
+      return fail(Risk::outage,
                   "channel {} would lose its quorum: it needs {} of {} consenters, and these are unreachable or "
                   "non-voting: {}. Start or remove them, or wait until they resume voting; {}",
-                  next.id, quorum, next.consenters.size(), fmt::join(survey.absent, ", "), kForceHint);
+                  next.id, quorum, next.consenters.size(), fmt::join(survey.absent, ", "), kOutageHint);
     std::this_thread::sleep_for(std::chrono::milliseconds(250));
   }
 }
@@ -277,8 +277,8 @@ Result<void> check_signers_stay_valid(const std::vector<Signer>& signers, const 
   for (const Signer& signer : signers)
     if (const Identity& own = signer.identity(); is_revoked_by(current, next, own.serialized)) {
       const auto known = next.msps->identify(own.serialized);
-      return fail(Code::refused, "the new validation rules would reject the administrator {} of {} ({}); {}", own.name,
-                  own.msp_id, known ? (*known)->problem : known.error().text, kForceHint);
+      return fail(Risk::outage, "the new validation rules would reject the administrator {} of {} ({}); {}", own.name,
+                  own.msp_id, known ? (*known)->problem : known.error().text, kOutageHint);
     }
   return {};
 }
@@ -350,13 +350,13 @@ Result<UpdateOutcome> sign_and_send(LocalNetwork& network, const ChannelPeers& p
   const std::size_t signature_count = add_signatures(update, signers);
   const Signer submitter = TRY(administrator_of(*peers.current->settings.peer));
   ChannelHeader header{HeaderType::config_update, 0, timestamp_at(wall_ms()), options.channel_id};
-  if (options.is_forced && options.out_file.empty()) header.extension = kForcedUpdate;
+  if (options.accepted.has(Risk::outage) && options.out_file.empty()) header.extension = kForcedUpdate;
   const Envelope envelope = submitter.envelope(header, encode(update));
   SignatureCache cache;
   const auto next = apply_update(config, envelope, cache);
-  // The orderer that receives the update may be of an older version, which does not check this.
+  // The orderer checks this too, but only after the other organisations have signed.
   if (next) TRY(check_update_admission(config, **next, wall_ms()));
-  if (next && !options.is_forced) TRY(check_signers_stay_valid(signers, config, **next));
+  if (next && !options.accepted.has(Risk::outage)) TRY(check_signers_stay_valid(signers, config, **next));
   if (!options.out_file.empty()) {
     TRY(write_small_file(options.out_file, encode(envelope), kPublicMode));
     return UpdateOutcome{next, changes, signature_count};
@@ -364,7 +364,7 @@ Result<UpdateOutcome> sign_and_send(LocalNetwork& network, const ChannelPeers& p
   if (!next)
     return fail(Code::refused, "{}; use --out FILE to save the update for other organisations to sign",
                 next.error().text);
-  const auto warning = TRY(options.is_forced ? "" : check_update_safety(network, *peers.current, config, **next));
+  const auto warning = TRY(options.accepted.has(Risk::outage) ? "" : check_update_safety(network, *peers.current, config, **next));
   if (!warning.empty()) warn(warning);
   TRY(network.broadcast(*peers.current, config, envelope));
   TRY(wait_for_config(network, peer_to_watch(peers, **next), **next));

@@ -17,7 +17,7 @@ struct UpdateOptions {
   std::vector<std::string> removed;
   std::optional<std::uint32_t> block_size;
   bool enables_fabric_peers = false;
-  bool is_forced = false;
+  Risks accepted = {};
 };
 
 struct UpdateOutcome {

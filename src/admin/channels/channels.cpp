@@ -70,7 +70,7 @@ Result<JoinedChannel> new_channel(NewChannelOptions options) {
   if (options.network.uses_sm2) TRY(check_identities_are_sm2(*network));
   const bool is_bft = options.consensus.empty() ? network->nodes().size() >= 4 : options.consensus == "pbft";
   options.channel.consensus = is_bft ? ConsensusKind::pbft : ConsensusKind::raft;
-  options.channel.rules = options.validation == "legacy" ? ValidationRules::legacy : ValidationRules::fabric;
+  options.channel.rules = ValidationRules::fabric;
   const auto created = TRY(create_channel(*network, options.folder, options.channel, !options.does_not_join));
   return JoinedChannel{created.config, file, network->nodes(), created.outcomes};
 }

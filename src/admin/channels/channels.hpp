@@ -11,7 +11,7 @@
 namespace hanse::fabric {
 
 struct NewChannelOptions {
-  std::string folder, consensus, validation = "fabric";
+  std::string folder, consensus;
   admin::ChainPlan chain{.groups = {{"group0"}}, .governed = true};
   NetworkPlan network;
   ChannelPlan channel;

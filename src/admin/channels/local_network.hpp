@@ -92,7 +92,7 @@ class LocalNetwork {
   Result<void> broadcast(const LocalNode& from, const ChannelConfig& config, const Envelope& envelope);
   Result<std::string> query_address(const LocalNode& from, const std::string& address, const std::string& authorities,
                                     const Call& call);
-  // Queries an orderer. Errors: unreachable, not_supported (an older version), refused (it has not joined, for
+  // Queries an orderer. Errors: unreachable, refused (it has not joined, for
   // example).
   Result<VotersResponse> voters_at(const LocalNode& from, const ChannelConfig& config, const std::string& address);
 

@@ -3,6 +3,7 @@
 #include "admin/doctor/doctor_upgrade.hpp"
 
 #include "admin/access/test_access_chain.hpp"
+#include "os/files.hpp"
 
 namespace hanse::admin {
 namespace {
@@ -64,8 +65,11 @@ TEST(DoctorUpgrade, NotesAGroupThatIsKnownToLackTheProtectionFromVariants) {
   };
   ChainPlan plan{.groups = {{"group0"}}, .node_count = 1};
   ASSERT_TRUE(write_chain(plan, temporary.path() / "new"));
-  plan.has_execution_v2 = false;
   ASSERT_TRUE(write_chain(plan, temporary.path() / "old"));
+  const std::string file = temporary.path() / "old/node0/groups/group0/genesis";
+  Genesis genesis = Genesis::load(file).value();
+  genesis.config.features.bits &= (std::uint64_t{1} << std::to_underlying(Feature::execution_v2)) - 1;
+  ASSERT_TRUE(write_small_file(file, genesis.to_text(), kPublicMode));
   EXPECT_EQ(count_notes("old", false), 1U);
   EXPECT_EQ(count_notes("old", true), 0U);
   EXPECT_EQ(count_notes("old", std::nullopt), 0U);

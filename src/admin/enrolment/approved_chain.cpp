@@ -48,7 +48,7 @@ Result<Invitation> merge_chains(Invitation current, const Invitation& next) {
     if (same == current.groups.end()) {
       current.groups.push_back(genesis);
     } else if (same->to_text() != genesis.to_text()) {
-      return fail(Code::wrong_genesis,
+      return fail(Error{.code = Code::wrong_genesis, .risks = {Risk::overwrite}},
                   "the nodes are already approved for a different genesis of group {} ({}). To keep that chain, omit "
                   "--create and --join. To replace it before any node has started, add --accept overwrite",
                   id, spoken_digest(*same));
@@ -84,7 +84,7 @@ Result<std::optional<Invitation>> choose_chain(const ChainChoice& choice, const 
   if (!choice.creates && choice.invitation_file.empty()) return current;
   auto chain = choice.creates ? create_approved_chain(choice, nodes)
                               : load_invited_chain(choice.invitation_file, nodes.front().request);
-  if (chain && current && !choice.force) chain = merge_chains(std::move(*current), *chain);
+  if (chain && current && !choice.accepted.has(Risk::overwrite)) chain = merge_chains(std::move(*current), *chain);
   if (!chain) return pass(chain);
   return std::optional(std::move(*chain));
 }

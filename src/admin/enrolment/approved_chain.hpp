@@ -16,7 +16,7 @@ struct ChainChoice {
   ChainPlan plan;                         // its chain ID and groups are taken from the nodes
   bool open = false;                      // without a committee
   std::string invitation_file;            // of an existing chain to join
-  bool force = false;                     // replaces an approved chain that has another genesis
+  Risks accepted = {};
 };
 
 // Returns the chain that `choice` creates or joins, merged into `current`. If `choice` does neither, it returns

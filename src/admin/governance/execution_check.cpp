@@ -40,13 +40,11 @@ Result<FeatureSupport> query_feature_support(const net::ServerUrl& url, const st
   std::vector<NodeId> nodes = members.observers;
   for (const Sealer& sealer : members.sealers) nodes.push_back(sealer.node);
   FeatureSupport support;
-  const bool reports_features = status.contains("peerFeatures");
-  // The versions that report only their peers' features support execution_v2, and nothing later.
-  const json own = status.value("features", reports_features ? json::array({"execution_v2"}) : json::array());
+  const json own = status.value("features", json::array());
   for (const NodeId& node : nodes) {
     const bool is_queried = status["nodeID"] == to_hex(node);
     const json features = is_queried ? own : peer_entry(status, "peerFeatures", node).value("features", json::array());
-    if (!is_queried && (!reports_features || peer_entry(status, "peers", node).empty()))
+    if (!is_queried && features.empty())
       support.unknown.push_back(node);
     else if (std::find(features.begin(), features.end(), json(feature.name)) == features.end())
       support.outdated.push_back(node);
@@ -67,7 +65,7 @@ Result<void> check_members_upgraded(const net::ServerUrl& url, const std::string
       lines += fmt::format("\n  the version of node {:.16} is unknown", to_hex(node));
     if (lines.empty()) continue;
     return fail(
-        Code::refused,
+        Risk::outage,
         "older versions halt at the block that proposes {}. Upgrade and start all members of group {} first, or "
         "add --accept outage. These are not ready:{}",
         key, group, lines);

@@ -11,9 +11,6 @@ namespace hanse::admin {
 // string. Fails if they mint coins in a group that cannot.
 Result<std::string> check_execution_rules(client::GroupClient& group, std::span<const ProposedChange> changes);
 
-// Nodes report which features they support since execution_v2, so only that feature and later ones can be checked.
-constexpr auto kReportedFeatures = std::span(kFeatures).subspan<std::to_underlying(Feature::execution_v2)>();
-
 struct FeatureSupport {
   std::vector<NodeId> outdated;  // run a version without the feature
   std::vector<NodeId> unknown;   // not connected to the queried node

@@ -15,6 +15,7 @@
 #include "admin/process/quorum_check.hpp"
 #include "base/hex.hpp"
 #include "os/files.hpp"
+#include "protocol/release_window.hpp"
 #include "protocol/settings.hpp"
 
 namespace hanse::admin {
@@ -244,14 +245,13 @@ std::string written_genesis_file(const FoundingRequest& request) {
 Features unsupported_features(const FoundingRequest& request) {
   const auto earlier = Genesis::load(written_genesis_file(request));
   const auto is_unsupported = [&](const NamedFeature& one) {
-    if (one.feature == Feature::execution_v2 && request.plan.has_execution_v2.has_value()) return false;
     if (earlier) return !earlier->config.features.has(one.feature);
     const auto group = find_local_group(request.folder, "");
     const auto support = group ? query_feature_support(group->url, group->id, one) : pass(group);
     return support && !support->outdated.empty();
   };
   Features unsupported;
-  for (const NamedFeature& one : kReportedFeatures)
+  for (const NamedFeature& one : kRecentFeatures)
     if (!one.is_chosen && is_unsupported(one)) unsupported.set(one.feature);
   return unsupported;
 }
@@ -276,7 +276,6 @@ Result<FoundedGroup> group_new(const FoundingRequest& given, const Notify& notif
   FoundingRequest request = given;
   skip_removed_nodes(request, nodes);
   const Features unsupported = unsupported_features(request);
-  if (unsupported.has(Feature::execution_v2)) request.plan.has_execution_v2 = false;
   auto genesis = TRY(founding_genesis(request, nodes));
   genesis.config.features.bits &= ~unsupported.bits;
   request.file = written_genesis_file(request);

@@ -38,9 +38,9 @@ Result<std::set<NodeId>> node_ids_in(const std::vector<GroupFolder>& folders) {
 }
 
 Result<void> check_remaining_quorum(const GroupTarget& target, const GroupMembers& members) {
-  const auto why = target.force ? std::nullopt : standstill(members.sealers, members.answering, members.voting);
+  const auto why = target.accepted.has(Risk::outage) ? std::nullopt : standstill(members.sealers, members.answering, members.voting);
   if (!why) return {};
-  return fail(Code::refused,
+  return fail(Risk::outage,
               "group {} would lose its quorum: {}. Nothing was changed; to proceed anyway, add --accept outage",
               target.id, *why);
 }
@@ -51,10 +51,10 @@ Result<void> check_may_stop(const GroupTarget& target, const std::vector<GroupFo
     return {};
   auto group = find_local_group(target.folder, target.id);
   const auto runs_it = [&](const LocalNode& node) { return node.pid != 0 && runs_group(node.config, target.id); };
-  if (!group && !target.force && std::ranges::any_of(target_nodes(target).value_or(std::vector<LocalNode>()), runs_it))
-    return fail(Code::refused, "cannot check the quorum: {}. To skip the check, add --accept outage",
+  if (!group && !target.accepted.has(Risk::outage) && std::ranges::any_of(target_nodes(target).value_or(std::vector<LocalNode>()), runs_it))
+    return fail(Risk::outage, "cannot check the quorum: {}. To skip the check, add --accept outage",
                 group.error().text);
-  if (!group || target.force || !check_remaining_quorum(target, group->members)) return {};
+  if (!group || target.accepted.has(Risk::outage) || !check_remaining_quorum(target, group->members)) return {};
   const auto own = TRY(node_ids_in(folders));
   std::erase_if(group->members.answering, [&](const NodeId& id) { return own.contains(id) || !group->has_sealer(id); });
   return group->members.answering.empty() ? Result<void>() : check_remaining_quorum(target, group->members);

@@ -42,20 +42,20 @@ TEST(GroupLifecycle, DeparturesLeaveAQuorum) {
   const struct {
     const char* name;
     std::set<NodeId> responding, leaving;
-    bool force;
+    bool accepts_outage;
     std::optional<std::size_t> departures;  // empty: rejected
   } cases[] = {
       {"all sealers respond", {a, b, c, d}, {a}, false, 1},
       {"the unresponsive sealer leaves", {a, b, c}, {d}, false, 1},
       {"too few would respond", {a, b, c}, {a, b}, false, {}},
-      {"too few would respond, with force", {a, b, c}, {a, b}, true, 2},
-      {"no sealer would remain, with force", {a, b, c, d}, {a, b, c, d}, true, {}},
+      {"too few would respond, accepting an outage", {a, b, c}, {a, b}, true, 2},
+      {"no sealer would remain, accepting an outage", {a, b, c, d}, {a, b, c, d}, true, {}},
       {"an observer leaves", {a}, {observer}, false, 1},
       {"a node that is no member", {a, b, c, d}, {outsider}, false, 0},
   };
   for (const auto& one : cases) {
     const GroupMembers members{{{a, 1}, {b, 1}, {c, 1}, {d, 1}}, {observer}, one.responding};
-    const auto order = plan_departures({.id = "trade", .force = one.force}, members, one.leaving);
+    const auto order = plan_departures({.id = "trade", .accepted = one.accepts_outage ? Risks{Risk::outage} : Risks()}, members, one.leaving);
     EXPECT_EQ(order ? std::optional(order->size()) : std::nullopt, one.departures) << one.name;
   }
 }

@@ -15,7 +15,7 @@ struct GroupTarget {
   std::string folder, id;
   std::vector<std::string> nodes;  // empty: all of the folder
   std::string from, accounts = client::default_account_folder();
-  bool force = false;
+  Risks accepted = {};
   std::string verb;
 
   // Returns the command as a site's journal names it. `group join` takes a file in place of the id.

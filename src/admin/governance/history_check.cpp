@@ -38,7 +38,7 @@ Result<void> check_history_kept(const net::ServerUrl& url, const std::string& gr
       oldest_blocks[*id] = node.value("archivedBlockNumber", BlockNumber{0});
   const auto risk = history_at_risk(member_ids(members), leaving, oldest_blocks);
   if (!risk) return {};
-  return fail(Code::refused,
+  return fail(Risk::data_loss,
               "group {} could lose its history: {}. Start or add a member that has all blocks, or run `hanse archive "
               "restore` on one. Nothing was changed; to proceed anyway, add --accept data-loss",
               group, *risk);

@@ -105,7 +105,7 @@ Result<std::vector<GroupSeat>> seats_of(const MembershipRequest& options, const 
 }
 
 Result<void> check_keeps_quorum(const MembershipRequest& options, const GroupSeat& seat, const Sealers& next) {
-  if (next == seat.members.sealers || options.force) return {};
+  if (next == seat.members.sealers || options.accepted.has(Risk::outage)) return {};
   return check_quorum(seat.group, next, seat.members);
 }
 
@@ -132,7 +132,7 @@ Result<MembershipResult> apply_step(const MembershipRequest& options, const std:
   const auto seats = TRY(seats_of(options, nodes, subject, step));
   for (const GroupSeat& seat : seats) {  // check all groups before changing any
     TRY(check_keeps_quorum(options, seat, sealers_after(seat, step, options.weight)));
-    if (step == Step::leave && !options.may_lose_history)
+    if (step == Step::leave && !options.accepted.has(Risk::data_loss))
       TRY(check_history_kept(seat.url, seat.group, seat.members, {seat.id}));
   }
   MembershipResult result{.node = subject.name, .step = step};
@@ -141,7 +141,7 @@ Result<MembershipResult> apply_step(const MembershipRequest& options, const std:
       result.groups.push_back({seat, seat.members.sealers, std::nullopt});
       continue;
     }
-    if (step == Step::seal && subject.local && !options.force)
+    if (step == Step::seal && subject.local && !options.accepted.has(Risk::outage))
       TRY(wait_until_synced(subject.local->config, seat, subject.name));
     const MemberOrder order{seat.url, seat.group, seat.id, step, options.weight};
     const auto proposal = TRY(change_member(order, {options.from, options.accounts, nodes}));
@@ -257,7 +257,7 @@ Result<MembershipResult> change_membership(const MembershipRequest& options, Ste
   const auto nodes = TRY(load_nodes(options.folder));
   const auto subject = TRY(find_subject(nodes, options.node));
   const bool stops_node = step == Step::leave && subject.local && options.group.empty();
-  if (stops_node && !options.force) TRY(check_channel_quorums_after_stop(active_member(*subject.local)));
+  if (stops_node && !options.accepted.has(Risk::outage)) TRY(check_channel_quorums_after_stop(active_member(*subject.local)));
   auto changed = TRY(apply_step(options, nodes, subject, step));
   if (!changed.is_decided() || !stops_node) return changed;
   changed.has_remote_standby = has_remote_member(subject.local->config);

@@ -19,8 +19,7 @@ struct MembershipRequest {
   std::string from;   // the signer; if empty, the governor keys in the directory
   std::string accounts = client::default_account_folder();
   Weight weight = 1;
-  bool force = false;  // skips the quorum checks, and promotes a node that has not caught up
-  bool may_lose_history = false;
+  Risks accepted = {};
 
   // These apply to a new node.
   bool seals = false;

@@ -82,13 +82,13 @@ Result<std::vector<KeyPair>> signing_keys(const GovernedGroup& group, const Prop
 // Fails with Code::refused if the votes of `keys` would pass the proposal and cost the group its quorum or history.
 Result<void> check_deciding_vote(const ProposalRequest& request, const GovernedGroup& group,
                                  const precompiled::CommitteeProposal& proposal, std::span<const KeyPair> keys) {
-  if (request.force && request.may_lose_history) return {};
+  if (request.accepted.has(Risk::outage) && request.accepted.has(Risk::data_loss)) return {};
   std::vector<Address> voters;
   for (const KeyPair& key : keys) voters.push_back(address_of(key.suite, key.public_key));
   if (!would_pass(proposal, group.committee, voters)) return {};
   const auto forecast = TRY(forecast_members(group, proposal.changes()));
-  if (forecast.after && !request.force) TRY(check_quorum(group.id, forecast.after->sealers, *forecast.after));
-  if (request.may_lose_history) return {};
+  if (forecast.after && !request.accepted.has(Risk::outage)) TRY(check_quorum(group.id, forecast.after->sealers, *forecast.after));
+  if (request.accepted.has(Risk::data_loss)) return {};
   std::set<NodeId> leaving;
   for (const ProposedChange& change : proposal.changes())
     if (const auto node = fixed_from_hex<NodeId::kSize>(change.name); node && change.type == ProposalType::node_removal)
@@ -166,7 +166,7 @@ Result<ProposalReport> proposal_new(const ProposalRequest& request) {
   const auto keys = TRY(signing_keys(group, request));
   // Proposing casts one vote, even if the keys of other governors are in this directory.
   const auto proposer = std::span(keys).first(1);
-  if (!request.force) TRY(check_members_upgraded(group.url, group.id, changes));
+  if (!request.accepted.has(Risk::outage)) TRY(check_members_upgraded(group.url, group.id, changes));
   const auto open = TRY(find_open(*group.client, group.committee, changes));
   const precompiled::CommitteeProposal fresh{.change = changes.front(), .more = {changes.begin() + 1, changes.end()}};
   TRY(check_deciding_vote(request, group, open ? open->proposal : fresh, proposer));

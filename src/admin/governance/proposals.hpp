@@ -38,7 +38,8 @@ struct ProposalRequest {
   std::uint64_t id = 0;
   std::uint32_t needed = 1;
   WantedPeriod period = {};
-  bool disagrees = false, all = false, force = false, may_lose_history = false;
+  bool disagrees = false, all = false;
+  Risks accepted = {};
   net::ServerUrl rpc = {};  // If set, the native port of a node that is not in the directory.
 };
 
@@ -50,9 +51,9 @@ struct ProposalList {
 
 // Connects to the group. Errors: unreachable, not_supported (the group has no committee).
 Result<GovernedGroup> find_governed_group(const ProposalRequest& request);
-// Proposes `what` with `values` and casts one vote. Without `force`, it fails if the change would stall the group.
+// Proposes `what` with `values` and casts one vote. Unless an outage is accepted, it fails if the change would stall the group.
 Result<ProposalReport> proposal_new(const ProposalRequest& request);
-// Votes on proposal `id` with every key. Without `force`, it fails if the vote would cost the group its quorum.
+// Votes on proposal `id` with every key. Unless an outage is accepted, it fails if the vote would cost the group its quorum.
 Result<ProposalReport> proposal_vote(const ProposalRequest& request);
 // Withdraws proposal `id` as its proposer.
 Result<ProposalReport> proposal_withdraw(const ProposalRequest& request);

@@ -123,7 +123,7 @@ Result<ActReport> send_act(const ActRequest& request, const LocalGroup& group, c
                            std::string_view otherwise) {
   const auto standing = TRY(check_act(*group.client, act));
   if (!standing.is_signed()) return fail(Code::refused, "{}; {}", weights_text(standing), otherwise);
-  if (act.act.suspends() && !request.force)
+  if (act.act.suspends() && !request.accepted.has(Risk::outage))
     TRY(check_quorum(group.id, sealers_during_suspension(group, act.act), group.members));
   const auto text = TRY(explain_act(group, act.act));
   const auto account = TRY(act_sender(request, group));
@@ -235,7 +235,7 @@ Result<CommitteeState> query_committee_state(const ActRequest& request) {
     if (const auto suspension = precompiled::read_suspension({key, value}))
       state.suspended_until.emplace_back(node, suspension->end);
   }
-  const std::uint64_t count = ask_act_count(*group.client).value_or(0);  // older versions have no acts
+  const std::uint64_t count = TRY(ask_act_count(*group.client));
   for (std::uint64_t number = count; number > 0 && number + kActsShown > count; --number)
     state.acts.emplace_back(number, TRY(ask_act(*group.client, number)));
   return state;

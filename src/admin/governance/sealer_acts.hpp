@@ -21,7 +21,8 @@ struct ActRequest {
   std::string accounts = client::default_account_folder();
   std::vector<std::string> governors, files;
   WantedPeriod suspension = {}, wait = {};  // `wait` is the time for collecting signatures.
-  bool is_sure = false, force = false;
+  bool is_sure = false;
+  Risks accepted = {};
 };
 
 struct ActReport {

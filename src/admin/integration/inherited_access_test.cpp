@@ -148,11 +148,12 @@ TEST(SiteAccess, ARemoteStandbyIsNamed) {
   EXPECT_PRED_FORMAT2(IsSubstring, "node0 is on another machine", chain.add("payments").policy.steps.text());
 }
 
-TEST(SiteAccess, ABinaryWithoutAccessControlIsRejected) {
+TEST(SiteAccess, ABinaryBeforeTheLastReleaseIsRejected) {
   const TestAccessChain chain;
-  chain.write("old-hanse", "#!/bin/sh\n[ \"$1\" = rpc ] && echo 'Usage: hanse rpc run'\n", 0700);
-  EXPECT_TRUE(check_program(chain.at("old-hanse"), false));
-  EXPECT_PRED_FORMAT2(IsSubstring, "has no access control", error_text_of(check_program(chain.at("old-hanse"), true)));
+  chain.write("last-hanse", "#!/bin/sh\necho hanse 0.4.0+20270105093839.2f008da472c5\n", 0700);
+  chain.write("old-hanse", "#!/bin/sh\necho hanse 0.3.0+20270104115337.47960012\n", 0700);
+  EXPECT_TRUE(check_program(chain.at("last-hanse")));
+  EXPECT_PRED_FORMAT2(IsSubstring, "runs a release before 0.4.0", error_text_of(check_program(chain.at("old-hanse"))));
 }
 
 }  // namespace

@@ -43,7 +43,7 @@ TEST(Web3Certificate, LeavesThatOfAnotherCaAlone) {
   EXPECT_PRED_FORMAT2(IsSubstring, "was not renewed", renew_node_certificates({.folder = chain.at()}).value().text());
   EXPECT_PRED_FORMAT2(IsSubstring, "--accept overwrite", error_text_of(issue_web3_certificates({chain.at()})));
   EXPECT_EQ(chain.read(kFirstWeb3Certificate), server.certificate);
-  issue_web3_certificates({.folder = chain.at(), .force = true}).value();
+  issue_web3_certificates({.folder = chain.at(), .accepted = {Risk::overwrite}}).value();
   EXPECT_EQ(x509::load_certificate(chain.at(kFirstWeb3Certificate)).value().issuer, "chain0-ca");
 }
 

@@ -107,14 +107,10 @@ Result<Genesis> planned_genesis(const ChainPlan& plan, std::size_t index, const 
   config.web3_chain_id = plan.web3_chain_id + index;
   config.suite = group.suite;
   config.features = Features::newest();
-  // A group without state tries must run on older releases, which also lack these two features and all later ones.
-  if (!plan.has_tries) config.features.bits &= ~(std::uint64_t{1} << std::to_underlying(Feature::privacy_contracts));
-  if (!plan.has_execution_v2.value_or(plan.has_tries))
-    config.features.bits &= (std::uint64_t{1} << std::to_underlying(Feature::execution_v2)) - 1;
   if (plan.native_rules) config.features.set(Feature::native_rules);
   if (plan.fisco2_rules) config.features.set(Feature::fisco2_rules);
-  if (plan.has_tries) config.features.set(Feature::state_trie);
-  if (plan.has_tries && !plan.native_rules && group.suite == Suite::standard)
+  config.features.set(Feature::state_trie);
+  if (!plan.native_rules && group.suite == Suite::standard)
     config.features.set(Feature::ethereum_header);
   config.empty_blocks = plan.empty_blocks;
   config.empty_block_period_ms = plan.empty_block_period_ms;

@@ -77,8 +77,6 @@ struct ChainPlan {
   std::optional<std::uint64_t> block_gas_limit;               // and of a transaction; none: protocol/group_config.hpp
   bool native_rules = false;                                  // of each group: Feature::native_rules
   bool fisco2_rules = false;                                  // of each group: Feature::fisco2_rules, and native_rules
-  bool has_tries = true;                                      // of each group: Feature::state_trie
-  std::optional<bool> has_execution_v2 = {};                  // of each group; none: the same as has_tries
   bool allows_any_origin = false;                             // any web page may call the RPC ports, by any host name
   bool secures_remote_clients = true;                         // [rpc] remote_clients
   std::uint32_t empty_blocks = 0, empty_block_period_ms = 0;  // of each group: protocol/group_config.hpp

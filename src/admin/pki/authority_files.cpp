@@ -66,22 +66,23 @@ Result<Authority> Authority::open(const AuthorityOptions& options, const std::st
   out.days_ = options.days;
   out.identity_ = TRY(out.read("ca"));
   out.certificate_ = TRY(x509::parse_certificate(out.identity_.certificate));
-  TRY(out.repair_key());
+  TRY(out.migrate_interrupted_rotation());
   out.folder_of_nodes_ = folder_of_nodes;
   out.lists_of_nodes_ = lists_installed_in(folder_of_nodes, out.generations());
   return out;
 }
 
-// An interrupted `new-authority` of an older release leaves a new ca.key next to the old ca.crt, and the old key in
-// NAME.key. The new key has signed nothing that was kept.
-Result<void> Authority::repair_key() {
+// Migration: an interrupted `new-authority` of an earlier release left a new ca.key next to the old ca.crt, and the old
+// key in NAME.key. This puts the old key back. The new key has signed nothing that was kept.
+Result<void> Authority::migrate_interrupted_rotation() {
   const auto matches = x509::check_authority_keys(identity_);
   if (matches) return {};
   const auto saved = read(name());
   if (!saved || !x509::check_authority_keys({identity_.certificate, saved->key}))
     return fail(matches.error(), "{}: {}", file("ca.key"), matches.error().text);
   identity_.key = saved->key;
-  return {};
+  TRY(write_small_file(file("ca.key.unused"), TRY(read_small_file(file("ca.key"))), kSecretMode));
+  return write_small_file(file("ca.key"), TRY(read_small_file(file(name() + ".key"))), kSecretMode);
 }
 
 Result<x509::Identity> Authority::read(const std::string& name) {
@@ -160,7 +161,7 @@ Result<void> Authority::check_key_not_revoked(const std::string& certificate) co
   for (const auto& entry : fs::directory_iterator(file("issued"), none)) {
     const std::string issued = read_pem_file(entry.path()).value_or("");
     if (x509::certify_same_key(issued, certificate) && has_revoked(issued))
-      return fail(Code::refused,
+      return fail(Risk::revoked_key,
                   "the request reuses the key of revoked certificate {}. Ask for a request with a new key: a node "
                   "generates one after installing crl.pem, and a client does so in an empty directory. Only if "
                   "the key is not compromised, add --accept revoked-key",

@@ -68,7 +68,7 @@ class Authority {
 
  private:
   Result<x509::Validity> validity_for(std::int64_t days) const;
-  Result<void> repair_key();
+  Result<void> migrate_interrupted_rotation();
   Result<x509::Identity> read(const std::string& name);
 
   std::string folder_, password_file_, folder_of_nodes_;

@@ -375,7 +375,7 @@ Result<CertificateReport> distrust_authority(const TrustRequest& options) {
                           .operation = "certificate distrust " + options.name,
                           .needs_nodes = client_bundles(options.folder).empty(),
                           .runs_once = true,
-                          .force = options.force,
+                          .accepted = options.accepted,
                           .revokes = true};
   return run_pki_change(command, std::bind_front(plan_distrust, options));
 }
@@ -390,7 +390,7 @@ Result<CertificateReport> revoke_certificates(const TrustRequest& options) {
   const PkiChange command{.folder = options.folder,
                           .operation = fmt::format("certificate revoke {}", fmt::join(options.who, " ")),
                           .needs_nodes = false,
-                          .force = options.force,
+                          .accepted = options.accepted,
                           .revokes = true};
   return run_pki_change(command, std::bind_front(plan_revoke, options));
 }

@@ -33,7 +33,7 @@ struct TrustRequest {
   std::vector<std::string> who;  // the nodes, clients or certificate files to revoke
   AuthorityOptions authority;
   bool sm = false;     // the new CA also issues TLCP certificates
-  bool force = false;  // skips the quorum check
+  Risks accepted = {};
 };
 
 // The following functions go through run_pki_change(), so running nodes reload and an interrupted call is resumed.

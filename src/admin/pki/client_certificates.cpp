@@ -103,7 +103,7 @@ Result<void> plan_client_issue(const ClientCertificateRequest& options, const No
   const auto certificate = TRY(certify_request(options, authority, asked, nodes, change, report));
   report.next.push_back(
       fmt::format("send the certificates in {} to the client, to be stored next to its sdk.key", options.to));
-  return options.force ? Result<void>() : authority.check_key_not_revoked(certificate);
+  return options.accepted.has(Risk::revoked_key) ? Result<void>() : authority.check_key_not_revoked(certificate);
 }
 
 }  // namespace

@@ -13,7 +13,7 @@ struct ClientCertificateRequest {
   std::string file, to;
   AuthorityOptions authority;
   bool sm = false;  // also requests TLCP certificates
-  bool force = false;
+  Risks accepted = {};
 };
 
 // Creates a key and a certificate in clients/NAME. Fails with in_use if that directory exists.
@@ -22,7 +22,7 @@ Result<CertificateReport> create_client_certificate(const ClientCertificateReque
 Result<CertificateReport> renew_client_certificate(const ClientCertificateRequest& options);
 // Writes a PKCS#10 request to the directory `to`, and creates the key there if it is missing.
 Result<CertificateReport> request_client_certificate(const ClientCertificateRequest& options);
-// Certifies the request in `file` into the directory `to`. It rejects a revoked key unless `force` is set.
+// Certifies the request in `file` into the directory `to`. It rejects a revoked key unless that risk is accepted.
 Result<CertificateReport> issue_client_certificate(const ClientCertificateRequest& options);
 
 }  // namespace hanse::admin

@@ -148,12 +148,12 @@ Result<void> plan_install_lists(const std::string& file, const std::string& pem,
   return {};
 }
 
-Result<void> plan_install_certificate(const std::string& file, const std::string& pem, bool force, const Nodes& nodes,
+Result<void> plan_install_certificate(const std::string& file, const std::string& pem, Risks accepted, const Nodes& nodes,
                                       CertificateChange& change, CertificateReport& report) {
   const auto certificate = x509::parse_certificate(pem);
   if (!certificate) return fail(certificate.error(), "{}: {}", file, certificate.error().text);
-  if (!force && certificate->valid_from_s > wall_clock_ms() / 1000)
-    return fail(Code::bad_certificate,
+  if (!accepted.has(Risk::outage) && certificate->valid_from_s > wall_clock_ms() / 1000)
+    return fail(Error{.code = Code::bad_certificate, .risks = {Risk::outage}},
                 "{} is not valid before {}, so peers would reject the node. Compare the clocks of this machine and the "
                 "CA's, and request another certificate; or add --accept outage",
                 file, utc_text(certificate->valid_from_s * 1000));
@@ -191,7 +191,8 @@ Result<CertificateReport> issue_node_certificate(const NodeCertificateRequest& o
   CertificateChange change;
   const auto certificate = authority.answer(asked, "", x509::Usage::node, change);
   if (!certificate) return fail(certificate.error(), "{}: {}", options.file, certificate.error().text);
-  if (const auto fresh = authority.check_key_not_revoked(*certificate); !fresh && !options.force) return pass(fresh);
+  if (const auto fresh = authority.check_key_not_revoked(*certificate); !fresh && !options.accepted.has(Risk::revoked_key))
+    return pass(fresh);
   change.write(options.output_file, *certificate, kPublicMode);
   TRY(change.apply({}));
   const x509::Certificate issued = *x509::parse_certificate(*certificate);
@@ -206,12 +207,12 @@ Result<CertificateReport> issue_node_certificate(const NodeCertificateRequest& o
 
 Result<CertificateReport> install_certificate_file(const NodeCertificateRequest& options) {
   const auto pem = TRY(read_pem_file(options.file));
-  PkiChange command{.folder = options.folder, .operation = "certificate install", .force = options.force};
+  PkiChange command{.folder = options.folder, .operation = "certificate install", .accepted = options.accepted};
   command.revokes = pem.contains("BEGIN X509 CRL");
   if (command.revokes) return run_pki_change(command, std::bind_front(plan_install_lists, options.file, pem));
   TRY(one_node(options.folder));
   command.scope = PkiScope::certificates;
-  return run_pki_change(command, std::bind_front(plan_install_certificate, options.file, pem, options.force));
+  return run_pki_change(command, std::bind_front(plan_install_certificate, options.file, pem, options.accepted));
 }
 
 }  // namespace hanse::admin

@@ -25,7 +25,7 @@ struct NodeCertificateRequest {
   AuthorityOptions authority;
   bool new_key = false;
   bool sm = false;  // also requests TLCP certificates
-  bool force = false;
+  Risks accepted = {};
 };
 
 // Issues new certificates with the local CA, including Web3 certificates that came from it. A node gets a new key with
@@ -33,9 +33,9 @@ struct NodeCertificateRequest {
 Result<CertificateReport> renew_node_certificates(const NodeCertificateRequest& options);
 // Writes a PKCS#10 request for one node to `file`.
 Result<CertificateReport> request_node_certificate(const NodeCertificateRequest& options);
-// Certifies the request in `file` and writes `output_file`. It rejects a revoked key unless `force` is set.
+// Certifies the request in `file` and writes `output_file`. It rejects a revoked key unless that risk is accepted.
 Result<CertificateReport> issue_node_certificate(const NodeCertificateRequest& options);
-// Installs `file`, which holds a certificate for one node or revocation lists. `force` skips the quorum check.
+// Installs `file`, which holds a certificate for one node or revocation lists.
 Result<CertificateReport> install_certificate_file(const NodeCertificateRequest& options);
 
 }  // namespace hanse::admin

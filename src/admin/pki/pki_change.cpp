@@ -58,10 +58,11 @@ Result<AffectedNodes> load_affected_nodes(const PkiChange& command) {
     else nodes.damaged.emplace(folder, usable.error());
   }
   // Without a node, nothing shows whether a quorum is at risk.
-  if (nodes.loaded.empty() && !nodes.damaged.empty() && (command.needs_nodes || !command.force)) {
-    const Error& error = nodes.damaged.begin()->second;
-    return fail(error, "{}{}", error.text,
-                command.needs_nodes ? "" : "; fix this, or add --accept outage to revoke without checking the quorum");
+  if (nodes.loaded.empty() && !nodes.damaged.empty() && (command.needs_nodes || !command.accepted.has(Risk::outage))) {
+    Error error = nodes.damaged.begin()->second;
+    if (command.needs_nodes) return std::unexpected(error);
+    error.risks = {Risk::outage};
+    return fail(error, "{}; fix this, or add --accept outage to revoke without checking the quorum", error.text);
   }
   return nodes;
 }
@@ -187,7 +188,7 @@ Result<CertificateReport> run_pki_change(const PkiChange& command, const PkiPlan
   if (command.scope == PkiScope::files) nodes.clear();
   const auto validate = [&] {
     auto valid = validate_staged_tls(nodes);
-    return valid && !command.force ? check_staged_trust_keeps_quorums(nodes, report) : valid;
+    return valid && !command.accepted.has(Risk::outage) ? check_staged_trust_keeps_quorums(nodes, report) : valid;
   };
   const bool is_recorded = command.scope == PkiScope::trust || command.scope == PkiScope::membership;
   const auto files = is_recorded ? TRY(plan_records(affected, change, command.scope)) : change.files();

@@ -25,7 +25,7 @@ struct PkiChange {
   PkiScope scope = PkiScope::trust;
   bool needs_nodes = true;  // false: it also works where only the CA is kept
   bool runs_once = false;   // if it resumes an interrupted run of the same operation, it is not planned again
-  bool force = false;       // skips the quorum check
+  Risks accepted = {};
   // It waits for the running processes. A node with a damaged config.ini or TLS file does not block it: that node is
   // not planned for, and applies the change from its record of revocations.
   bool revokes = false;

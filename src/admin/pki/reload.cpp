@@ -30,7 +30,7 @@ bool has_confirmed_access_since(const rpc::RpcConfig& console, TimeMs since_ms) 
 std::string find_unenforced_revocation(const LocalProcess& process, const node::Revocations& record) {
   if (!node::running_process(process.folder)) return "";
   const auto running = running_settings(process);
-  if (!running || !running->trust) return "it is still starting, or runs an older release and must be restarted";
+  if (!running || !running->trust) return "it is still starting";
   for (const auto& [authorities, lists] : *running->trust) {
     for (const std::string& name : node::authority_names(authorities))
       if (record.contains(name)) return "it still trusts " + name;
@@ -77,7 +77,7 @@ void sync_standby(const std::string& node_folder, CertificateReport& report) {
   if (!config || !config->failover.port) return;
   if (config->failover.sync_config && has_remote_member(*config)) {
     report.next.push_back(fmt::format(
-        "the other process of {} is on another machine. Unless it runs an older release, it receives CAs, revocation "
+        "the other process of {} is on another machine. It receives CAs, revocation "
         "lists, settings, the access policy and a renewed node certificate automatically. It STILL USES THE OLD FILES "
         "for other certificates, keys and groups: copy those that `hanse site status` lists, and send it SIGHUP",
         config->name));

@@ -33,7 +33,7 @@ bool is_web3_certificate_of(const Authority& authority, const x509::Certificate&
 Result<void> check_may_replace(const std::string& file, const Authority& authority) {
   const auto present = x509::load_certificate(file);
   if (!present || is_web3_certificate_of(authority, *present)) return {};
-  return fail(Code::refused, "{} was not issued by this command with CA {}; add --accept overwrite to replace it", file,
+  return fail(Risk::overwrite, "{} was not issued by this command with CA {}; add --accept overwrite to replace it", file,
               authority.name());
 }
 
@@ -65,7 +65,7 @@ Result<void> plan_web3_of_node(const Web3CertificateRequest& request, const node
                                const Authority& authority, CertificateChange& change, CertificateReport& report) {
   const fs::path folder = node.folder;
   const rpc::RpcConfig paths{.web3_cert_file = folder / kWeb3CertificateFile, .web3_key_file = folder / kWeb3KeyFile};
-  if (!request.force) {
+  if (!request.accepted.has(Risk::overwrite)) {
     TRY(check_may_replace(node.rpc.web3_cert_file, authority));
     TRY(check_may_replace(paths.web3_cert_file, authority));
   }
@@ -97,7 +97,7 @@ Result<void> plan_web3_export(const Web3CertificateRequest& request, const Nodes
   const auto authority = TRY(Authority::open(request.authority, request.folder));
   const fs::path folder = request.output_folder;
   const rpc::RpcConfig paths{.web3_cert_file = folder / "web3.crt", .web3_key_file = folder / "web3.key"};
-  if (!request.force) TRY(check_may_replace(paths.web3_cert_file, authority));
+  if (!request.accepted.has(Risk::overwrite)) TRY(check_may_replace(paths.web3_cert_file, authority));
   const auto hosts = TRY(complete_web3_hosts(request.hosts, "localhost"));
   const auto description = TRY(plan_web3_files(hosts.front(), hosts, paths, authority, change));
   report.done.push_back(fmt::format("{}: {}", paths.web3_cert_file, description));

@@ -17,7 +17,7 @@ struct Web3CertificateRequest {
   std::vector<std::string> hosts;  // If empty, each node keeps the hosts of its current certificate.
   std::string output_folder;       // If set, the files are written there and no node changes.
   AuthorityOptions authority = {.days = kWeb3CertificateDays};
-  bool force = false;  // Replaces a certificate that another CA issued.
+  Risks accepted = {};
 };
 
 // Gives each node in the directory a new Web3 certificate and key, and sets the keys in config.ini. Running nodes

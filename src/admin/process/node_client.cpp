@@ -178,7 +178,6 @@ Result<NodeStatus> ask_status(const net::ServerUrl& native_url, const std::strin
   status.role = role_in_group(rpc, group_id, node_in(member<std::string>(fields, "nodeID")), members);
   status.consensus = members.voting.kind;
   status.rules = member<std::string>(*group, "rules");
-  if (status.rules.empty()) status.rules = "ethereum";  // an older build knows no others
   return status;
 }
 

@@ -20,16 +20,6 @@ Json list_in(const Json& object, const char* key) {
   return found != object.end() && found->is_array() ? *found : Json::array();
 }
 
-// Older releases have no /problems page, so this reports why /readyz fails.
-Result<std::vector<NodeProblem>> readiness_problems(const rpc::RpcConfig& config) {
-  const auto readiness = TRY(get_monitoring_page(config, "/readyz"));
-  if (readiness.status == 200) return std::vector<NodeProblem>();
-  std::string text = readiness.body;
-  while (text.ends_with('\n')) text.pop_back();
-  std::ranges::replace(text, '\n', ';');
-  return std::vector<NodeProblem>{{"", "health", "not_ready", std::move(text), "see docs/operate/troubleshooting.md"}};
-}
-
 // The page may have more or fewer fields if it comes from another version.
 std::vector<NodeProblem> parse_problems(const std::string& page) {
   std::vector<NodeProblem> out;
@@ -39,7 +29,7 @@ std::vector<NodeProblem> parse_problems(const std::string& page) {
   for (const Json& group : groups)
     for (const Json& one : list_in(group, "problems"))
       out.push_back({text_in(group, "group"), text_in(one, "problem"), text_in(one, "severity"), text_in(one, "text"),
-                     text_in(one, "fix")});
+                     text_in(one, "fix"), text_in(one, "subject")});
   return out;
 }
 
@@ -47,7 +37,7 @@ std::vector<NodeProblem> parse_problems(const std::string& page) {
 
 Result<std::vector<NodeProblem>> ask_problems(const rpc::RpcConfig& config) {
   const auto page = TRY(get_monitoring_page(config, "/problems"));
-  if (page.status != 200) return readiness_problems(config);
+  if (page.status != 200) return fail(Code::unreachable, "/problems returned HTTP status {}", page.status);
   return parse_problems(page.body);
 }
 

@@ -14,6 +14,7 @@ struct NodeProblem {
   std::string group, name;  // "no_quorum"
   std::string severity;     // "warning", "error", "not_ready", "stopped"
   std::string text, fix;
+  std::string subject = {};  // As in port::Problem.
   bool operator==(const NodeProblem&) const = default;
 };
 

@@ -24,6 +24,7 @@
 #include "os/own_program.hpp"
 #include "os/poll_until.hpp"
 #include "os/process.hpp"
+#include "protocol/release_window.hpp"
 #include "server/lock/node_lock.hpp"
 
 namespace hanse::admin {
@@ -277,21 +278,15 @@ Result<void> check_restartable(const LocalProcess& process) {
   return {};
 }
 
-Result<void> check_program(const std::string& program, bool needs_access_control) {
+Result<void> check_program(const std::string& program) {
   const TemporaryFolder folder("program");
   const std::string output = (folder.path() / "output").string();
-  const auto has_command = [&](const std::string& noun, const std::string& verb) -> Result<bool> {
-    const auto pid = TRY(spawn({program, noun, verb, "--help"}, output));
-    if (!poll_until(kStopWithin, [&] { return ::waitpid(pid, nullptr, WNOHANG) != 0; })) end_child(pid);
-    return read_small_file(output).value_or("").contains(fmt::format("hanse {} {}", noun, verb));
-  };
-  if (!TRY(has_command("rpc", "run")))
+  const auto pid = TRY(spawn({program, "--version"}, output));
+  if (!poll_until(kStopWithin, [&] { return ::waitpid(pid, nullptr, WNOHANG) != 0; })) end_child(pid);
+  const std::string printed = read_small_file(output).value_or("");
+  if (!printed.starts_with("hanse "))
     return fail(Code::not_supported, "{} is not a hanse binary that can run a site{}", program, last_lines(output));
-  if (!needs_access_control || TRY(has_command("client", "explain"))) return {};
-  return fail(Code::not_supported,
-              "{} has no access control, so it would ignore or reject the site's access policy and Web3 certificate; "
-              "see docs/operate/upgrade.md#roll-back",
-              program);
+  return check_peer_build(program, printed.substr(printed.find(' ') + 1));
 }
 
 void warn_of_lost_quorums(const Processes& stopping, std::string_view duration, const Notify& notify) {

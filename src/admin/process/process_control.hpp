@@ -33,8 +33,8 @@ Result<std::vector<std::string_view>> stop_all(std::span<const LocalProcess> pro
 Result<void> restart_process(LocalProcess& process, const StartOptions& options = {});
 // Fails if systemd or another user runs the process, because a restart from here would take it out of their control.
 Result<void> check_restartable(const LocalProcess& process);
-// Fails if the binary does not run on this machine, does not support Pro mode, or lacks a needed feature.
-Result<void> check_program(const std::string& program, bool needs_access_control = false);
+// Fails if the binary does not run on this machine, or is older than the last release.
+Result<void> check_program(const std::string& program);
 
 // `hanse chain stop` and the site commands must be able to stop any node, so they warn where other commands refuse
 // (quorum_check.hpp).

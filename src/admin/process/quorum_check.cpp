@@ -29,7 +29,7 @@ Result<RunningGroup> query_group(const LocalNode& node, const std::string& id) {
 
 Result<void> reject_risks(const std::vector<std::string>& risks) {
   if (risks.empty()) return {};
-  return fail(Code::refused, "{}. Nothing was changed; to proceed anyway, add --accept outage", fmt::join(risks, ". "));
+  return fail(Risk::outage, "{}. Nothing was changed; to proceed anyway, add --accept outage", fmt::join(risks, ". "));
 }
 
 std::set<NodeId> member_ids(const GroupMembers& members) {

@@ -56,7 +56,7 @@ struct SessionCertificates {
   bool is_complete = false;         // False if the node has no console port, or may have gateways on other machines.
 };
 // Returns the certificates of the members that are connected to the node or to its gateways. Gateways on other
-// machines, of older releases or without a console port contribute nothing.
+// machines or without a console port contribute nothing.
 SessionCertificates query_session_certificates(const LocalNode& node);
 
 }  // namespace hanse::admin

@@ -52,22 +52,19 @@ std::string fix_of_difference(const node::SettingDifference& difference, const n
 }
 
 // An operator who sets one of these keys on the node expects it to apply to the node's clients.
-void find_overridden_settings(const LocalProcess& service, bool publishes_settings,
-                              std::vector<UnappliedSetting>& out) {
+void find_overridden_settings(const LocalProcess& service, std::vector<UnappliedSetting>& out) {
   const auto own = node::load_service_config(service.folder);
   const auto home = node::load_node_config(site_of(service.folder));
   if (!own || !home) return;
-  const auto report = [&](std::string_view key, SettingKind kind) {
-    out.push_back({kind,
+  const auto report = [&](std::string_view key) {
+    out.push_back({SettingKind::other,
                    fmt::format("the node's [rpc] {} is not in force, because this service has its own value", key),
                    "give the key the same value in the service's config.ini, and restart the service"});
   };
-  if (own->rpc.plain < home->rpc.plain) report("plain", SettingKind::other);
+  if (own->rpc.plain < home->rpc.plain) report("plain");
   const auto ours = own->rpc.web3_plain, theirs = home->rpc.web3_plain;
   if (!ours || !theirs || ours == theirs) return;
-  // A service of an older release never follows the node's stricter value.
-  if (ours > theirs || !own->rpc.web3_cert_file.empty()) report("web3_plain", SettingKind::other);
-  else if (!publishes_settings) report("web3_plain", SettingKind::access);
+  if (ours > theirs || !own->rpc.web3_cert_file.empty()) report("web3_plain");
 }
 
 }  // namespace
@@ -95,7 +92,7 @@ Result<std::uint64_t> running_policy_fingerprint(const LocalProcess& process) {
 std::vector<UnappliedSetting> find_unapplied_settings(const LocalProcess& process) {
   std::vector<UnappliedSetting> out;
   const auto running = running_settings(process);
-  if (process.role == Role::rpc && process.pid != 0) find_overridden_settings(process, running.has_value(), out);
+  if (process.role == Role::rpc && process.pid != 0) find_overridden_settings(process, out);
   if (!running) return out;
   const auto differences = node::find_setting_differences(process.folder, *running);
   if (!differences) return out;

@@ -9,7 +9,7 @@
 
 namespace hanse::admin {
 
-// Returns nothing if the process is stopped or publishes no settings, like `hanse dev` and older releases.
+// Returns nothing if the process is stopped or publishes no settings, like `hanse dev`.
 std::optional<node::RunningSettings> running_settings(const LocalProcess& process);
 // Returns the host and port of the running process's console port, even if config.ini has changed since.
 Result<rpc::RpcConfig> running_console_port(const LocalProcess& process);

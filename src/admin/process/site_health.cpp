@@ -13,7 +13,6 @@
 #include "base/display/name_list.hpp"
 #include "base/utc_time.hpp"
 #include "keys/certificate_files.hpp"
-#include "protocol/ports/released_messages.hpp"
 #include "server/lock/node_lock.hpp"
 
 namespace hanse::admin {
@@ -74,7 +73,7 @@ void ask_process(ProcessHealth& health) {
   health.peer_count = static_cast<std::uint64_t>(status->groups.front().peer_count);
 }
 
-// Finds what an edit of config.ini, or an interrupted removal by an older version, leaves behind.
+// Finds what an edit of config.ini leaves behind.
 void add_pair_mismatch(const LocalProcess& standby, std::vector<NodeProblem>& problems) {
   const auto home = other_member(standby.folder);
   if (!home || role_of_folder(standby.folder) != Role::standby) return;
@@ -191,7 +190,7 @@ Result<void> check_linked(const LocalProcess& service) {
     if (!place) continue;
     const std::string& address = config->nodes[*place];
     for (const NodeProblem& one : problems)
-      if (one.name == "site_link" && released::is_about_link_to(one.text, address))
+      if (one.name == "site_link" && (one.subject == address || one.subject.empty()))
         return fail(Code::unreachable, "{}", one.text);
   }
   return {};

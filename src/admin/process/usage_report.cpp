@@ -6,6 +6,7 @@
 #include <filesystem>
 #include <nlohmann/json.hpp>
 
+#include "access/rpc/fisco/errors.hpp"
 #include "access/sdk/client.hpp"
 #include "admin/layout/local_node.hpp"
 #include "admin/process/default_group.hpp"
@@ -38,7 +39,7 @@ void add_usage_page(UsageReport& report, const nlohmann::json& page) {
 
 std::unexpected<Error> usage_failure(const UsageRequest& options, const Error& error) {
   const net::ServerUrl& url = options.url;
-  if (error.cause == Cause::unknown_group)  // also returned for a stopped group
+  if (error.rpc_code == rpc::fisco::kGroupNotExist)  // also returned for a stopped group
     return fail(error.code,
                 "the node at {0} is not running group {1}; check its status with `hanse group list DIR`, and if it is "
                 "stopped, run `hanse group start DIR {1}`",
@@ -46,7 +47,7 @@ std::unexpected<Error> usage_failure(const UsageRequest& options, const Error& e
   if (error.code == Code::unreachable)
     return fail(error, "cannot reach a node at {}; check --rpc ({})", url, error.text);
   if (error.cause == Cause::unknown_method)
-    return fail(Code::not_supported, "{} is not a FISCO BCOS port, or the node is too old ({})", url, error.text);
+    return fail(Code::not_supported, "{} is not a FISCO BCOS port ({})", url, error.text);
   return std::unexpected(error);
 }
 

@@ -108,7 +108,7 @@ Result<SiteChange> plan_remove(const std::string& folder, const std::string& nam
                 home);
   const std::vector<std::string> names = certified_names(home);
   const bool is_certified = std::ranges::count(names, name) > 0;
-  // An interrupted removal by an older version leaves a process whose certificate is already revoked.
+  // The process's certificate may already be revoked.
   const bool is_present = std::ranges::count(processes_of_site(home), name, &LocalProcess::name) > 0 ||
                           (name == kStandbyName && nodes.front().config.failover.port);
   if (!is_certified && !is_present)

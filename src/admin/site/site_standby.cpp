@@ -87,7 +87,6 @@ Result<node::FileWrites> import_etcd_files(const node::NodeConfig& home, node::E
   return files;
 }
 
-// Keys that are not needed are left out, because older releases reject them.
 void add_optional_failover_keys(const node::NodeConfig& home, std::vector<node::ConfigEdit>& edits) {
   const node::EtcdCredentials& etcd = home.failover.etcd_credentials;
   for (const auto& [key, value] : {std::pair{"etcd_ca", path_inside(etcd.ca_file, home.folder)},

@@ -23,8 +23,8 @@ Result<void> check_could_start(const LocalProcess& process);
 Result<void> check_is_synced(const LocalProcess& process);  // a standby has no stale files
 // Restarts the primary so that its standby takes over. Fails unless the standby is in sync.
 Result<CertificateReport> site_switch(const std::string& folder, const StartOptions& options, const Notify& notify);
-// Makes a member of a stopped pair the primary. Without `accepts_loss`, it fails if the other member is on this machine
+// Makes a member of a stopped pair the primary. Without data_loss, it fails if the other member is on this machine
 // and has newer data.
-Result<CertificateReport> site_promote(const std::string& folder, bool has_votes, bool accepts_loss = false);
+Result<CertificateReport> site_promote(const std::string& folder, Risks accepted);
 
 }  // namespace hanse::admin

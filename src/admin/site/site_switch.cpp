@@ -11,7 +11,6 @@
 #include "base/display/name_list.hpp"
 #include "node/folder/promotion.hpp"
 #include "os/poll_until.hpp"
-#include "protocol/ports/released_messages.hpp"
 #include "server/lock/node_lock.hpp"
 #include "server/process/channels.hpp"
 
@@ -52,7 +51,7 @@ Result<void> check_has_newest_data(const std::string& folder, const node::NodeCo
   const bool is_paired = other && other->config.failover.port && config.failover.port;
   if (const auto newer = is_paired ? node::find_newer_database(other->config, config) : std::nullopt;
       newer && node::find_newer_database(config, other->config))
-    return fail(Code::refused,
+    return fail(Risk::data_loss,
                 "{} and {} each have writes that the other lacks, so promoting this process would lose data of {}. "
                 "Choose one of them and add --accept data-loss; see docs/operate/runbooks/sites.md#stale-process",
                 folder, other->folder, *newer);
@@ -66,7 +65,7 @@ Result<void> check_has_newest_data(const std::string& folder, const node::NodeCo
         folder, other->folder);
   if (const auto later = later_leader(folder))
     return fail(
-        Code::refused,
+        Risk::data_loss,
         "{0} was the primary more recently or has newer data, so promoting this process would lose data. Promote that "
         "process instead, unless it is running standalone. To continue from the older data, add --accept data-loss; "
         "see docs/operate/runbooks/sites.md#no-primary",
@@ -86,7 +85,7 @@ Result<void> check_could_start(const LocalProcess& process) {
     return fail(Code::refused,
                 "nothing was changed because etcd has lost its data; see docs/operate/runbooks/sites.md#no-primary");
   for (const NodeProblem& one : health.problems)
-    if (released::is_cluster_failure(one.text, one.fix))
+    if (one.name == "disk_failing" && config->storage == node::StorageEngine::tikv)
       return fail(Code::refused, "nothing was changed because {} reports a problem: {}", process.name, one.text);
   return {};
 }
@@ -137,13 +136,14 @@ Result<CertificateReport> site_switch(const std::string& folder, const StartOpti
   return finish_switch(home, old, handed_over);
 }
 
-Result<CertificateReport> site_promote(const std::string& folder, bool has_votes, bool accepts_loss) {
+Result<CertificateReport> site_promote(const std::string& folder, Risks accepted) {
+  const bool has_votes = accepted.has(Risk::double_vote);
   const auto config = TRY(node::load_node_config(folder));
   for (const LocalProcess& process : pair_members(folder))
     if (process.pid != 0)
       return fail(Code::in_use, "{} is running; stop both the primary and the standby first", label_of(process));
   const auto lock = TRY(lock_pair(folder));
-  if (!accepts_loss) TRY(check_has_newest_data(folder, config));
+  if (!accepted.has(Risk::data_loss)) TRY(check_has_newest_data(folder, config));
   TRY(node::promote_node(config, has_votes));
   TRY(withdraw_others(folder));
   CertificateReport report;

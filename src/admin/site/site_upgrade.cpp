@@ -21,15 +21,6 @@ std::string labels_of(std::span<const LocalProcess> processes) {
   return labels.empty() ? "none" : some_of(labels);
 }
 
-// An RPC service gets these settings from its node, so its own config.ini would not stop an older binary.
-bool controls_access(const LocalProcess& process) {
-  for (const LocalProcess& one : {process, process_at(site_of(process.folder), Role::node)}) {
-    const auto config = load_process_config(one);
-    if (config && !(config->rpc.access_policy_file.empty() && config->rpc.web3_cert_file.empty())) return true;
-  }
-  return false;
-}
-
 Result<Processes> choose_for_upgrade(const Processes& all, const std::vector<std::string>& names) {
   Processes chosen;
   std::vector<std::string> unknown = names;
@@ -74,7 +65,7 @@ Result<std::vector<ProcessHealth>> upgrade_processes(const std::string& folder, 
   const auto all = TRY(sites_in(folder));
   auto chosen = TRY(choose_for_upgrade(all, names));
   if (!options.program.empty())
-    if (const auto fit = check_program(options.program, std::ranges::any_of(all, controls_access)); !fit)
+    if (const auto fit = check_program(options.program); !fit)
       return fail(fit.error(), "nothing was restarted: {}", fit.error().text);
   Processes ready = all;
   std::erase_if(ready, [](const LocalProcess& process) { return !check_ready(process); });

@@ -8,7 +8,6 @@
 #include "admin/process/site_health.hpp"
 #include "os/files.hpp"
 #include "os/poll_until.hpp"
-#include "server/process/file_comparison.hpp"
 
 namespace hanse::admin {
 namespace {
@@ -19,7 +18,7 @@ constexpr std::chrono::milliseconds kComparisonWithin{5'000}, kComparisonPollInt
 std::optional<NodeProblem> find_unfit_standby(const LocalProcess& process) {
   const ProcessHealth health = health_of({process}).front();
   for (const NodeProblem& one : health.problems)
-    if (health.leads == true && one.text.starts_with(node::kUnfitStandby)) return one;
+    if (health.leads == true && one.name == "failover" && one.severity == "error") return one;
   return std::nullopt;
 }
 

@@ -117,7 +117,7 @@ std::string describe_recovery(const node::GroupRecovery& recovery) {
 }
 
 Result<node::GroupRecovery> recover_local_group(const std::vector<StoppedNode>& nodes, const std::string& id,
-                                                bool loses_blocks) {
+                                                Risks accepted) {
   std::vector<const node::NodeConfig*> members;
   for (const StoppedNode& stopped : nodes) {
     const node::GroupFolder* group = node::find_group(stopped.config, id);
@@ -128,8 +128,8 @@ Result<node::GroupRecovery> recover_local_group(const std::vector<StoppedNode>& 
   }
   if (!members.empty())
     TRY(check_databases_are_newest(find_ledger_copies(*members.front(), *node::find_group(*members.front(), id)),
-                                   loses_blocks));
-  return node::recover_group(members, id, loses_blocks);
+                                   accepted));
+  return node::recover_group(members, id, accepted);
 }
 
 Result<std::set<std::string>> groups_to_recover(const std::vector<StoppedNode>& nodes, const RecoveryRequest& options) {
@@ -164,7 +164,7 @@ Result<node::SignedStatement> collect_statement(const RecoveryRequest& options, 
   // The members on other machines may have anything that this node lacks, so only its own copies count.
   LedgerCopies copies = find_ledger_copies(node.config, group);
   std::erase_if(copies, [](const LedgerCopy& copy) { return !copy.is_own && copy.kind != LedgerCopy::Kind::database; });
-  TRY(check_databases_are_newest(copies, options.request.loses_blocks));
+  TRY(check_databases_are_newest(copies, options.request.accepted));
   auto made = TRY(node::make_statement(node.config, group, options.request));
   TRY(write_small_file(options.to, as_text(tars::encode(made)), kPublicMode));
   return made;
@@ -183,9 +183,9 @@ Result<AppliedStatements> apply_statements(const RecoveryRequest& options, const
 Result<void> resume_without_rejected_peers(const RecoveryRequest& options, const Notify& notify) {
   const auto node = TRY(lock_stopped_node(options.folder, notify));
   const auto group = TRY(group_of(node, options.group));
-  TRY(check_own_database_is_newest(find_ledger_copies(node.config, group), options.request.loses_blocks));
-  if (!options.skips_absent)
-    return fail(Code::refused,
+  TRY(check_own_database_is_newest(find_ledger_copies(node.config, group), options.request.accepted));
+  if (!options.request.accepted.has(Risk::absent_members))
+    return fail(Risk::absent_members,
                 "group {} forks if a peer that this node rejects is a member with newer blocks. If the log shows that "
                 "none of them is a member, add --accept absent-members",
                 group.id);
@@ -202,7 +202,7 @@ Result<std::vector<std::string>> recover_chain(const RecoveryRequest& options, c
   std::vector<std::string> lines;
   std::optional<Code> failure;
   for (const std::string& id : ids) {
-    const auto recovery = recover_local_group(nodes, id, options.request.loses_blocks);
+    const auto recovery = recover_local_group(nodes, id, options.request.accepted);
     if (!recovery) failure = recovery.error().code;
     lines.push_back(
         fmt::format("{}  {}", id, recovery ? describe_recovery(*recovery) : "NOT RECOVERED: " + recovery.error().text));

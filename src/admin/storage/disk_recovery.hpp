@@ -13,7 +13,6 @@ struct RecoveryRequest {
   std::string folder, group, to;
   std::vector<std::string> files;
   node::StatementRequest request;
-  bool skips_absent = false;
 };
 
 struct AppliedStatements {
@@ -31,7 +30,7 @@ Result<AppliedStatements> apply_statements(const RecoveryRequest& options, const
 // Runs all steps for a chain in one directory, and returns a line for each group.
 Result<std::vector<std::string>> recover_chain(const RecoveryRequest& options, const Notify& notify);
 // Declares that a stopped node's databases are the newest, so that its next start does not wait for peers that it
-// rejects. Fails with refused without `skips_absent`, or if a copy within reach has later or different blocks.
+// rejects. Fails with refused without absent_members, or if a copy within reach has later or different blocks.
 Result<void> resume_without_rejected_peers(const RecoveryRequest& options, const Notify& notify);
 
 }  // namespace hanse::admin

@@ -53,12 +53,12 @@ Result<BlockNumber> check_resumed_copy(LedgerCopies copies, const std::string& p
   std::erase_if(copies, [&](const LedgerCopy& copy) {
     if (copy.path == path) return false;
     if (copy.is_own) return is_silent || copy.is_in_tikv;
-    return options.skips_absent || (is_silent && !is_database(copy));
+    return options.accepted.has(Risk::absent_members) || (is_silent && !is_database(copy));
   });
   std::ranges::stable_partition(copies, can_be_fetched);
   if (const auto conflicts = find_conflicts(find_newest_history(copies), resumed, is_silent); !conflicts.empty()) {
-    if (!options.loses_blocks)
-      return fail(Code::refused,
+    if (!options.accepted.has(Risk::data_loss))
+      return fail(Risk::data_loss,
                   "group {} was not restored, because the node would contradict blocks that exist: {}. Use the newest "
                   "copy instead; see {}. "
                   "To give up those blocks, add --accept data-loss",
@@ -93,25 +93,25 @@ LedgerCopies find_copies_ahead(const NewestHistory& history, const LedgerCopies&
   return ahead;
 }
 
-Result<void> check_databases_are_newest(const LedgerCopies& copies, bool loses_blocks) {
+Result<void> check_databases_are_newest(const LedgerCopies& copies, Risks accepted) {
   if (const auto forks = find_database_forks(copies); !forks.empty())
     return fail(Code::refused, "{}. See {}", describe(forks.front()), kHistoryRunbook);
   const LedgerCopies ahead = find_copies_ahead(find_newest_history(copies), copies);
-  if (ahead.empty() || loses_blocks) return {};
-  return fail(Code::refused,
+  if (ahead.empty() || accepted.has(Risk::data_loss)) return {};
+  return fail(Risk::data_loss,
               "{} has later blocks than every database, and the group would sign other blocks in their place. Restore "
               "it or put it back first. To give up those blocks, add --accept data-loss",
               describe(ahead.front()));
 }
 
-Result<void> check_own_database_is_newest(LedgerCopies copies, bool loses_blocks) {
-  TRY(check_databases_are_newest(copies, loses_blocks));
+Result<void> check_own_database_is_newest(LedgerCopies copies, Risks accepted) {
+  TRY(check_databases_are_newest(copies, accepted));
   const auto own = std::ranges::find_if(copies, [](const auto& copy) { return copy.is_own && is_database(copy); });
   if (own == copies.end() || !own->error.empty()) return fail(Code::io, "cannot read this node's database");
   const BlockNumber last = own->last;
   const LedgerCopy newest = find_newest_history(std::move(copies)).newest.front();
-  if (newest.last <= last || loses_blocks) return {};
-  return fail(Code::refused,
+  if (newest.last <= last || accepted.has(Risk::data_loss)) return {};
+  return fail(Risk::data_loss,
               "{} has later blocks than this node; let it connect instead. To give up those blocks, add --accept "
               "data-loss",
               describe(newest));

@@ -22,11 +22,11 @@ Result<BlockNumber> check_resumed_copy(LedgerCopies copies, const std::string& p
 LedgerCopies find_copies_ahead(const NewestHistory& history, const LedgerCopies& copies);
 
 // Fails with refused if the databases among `copies` have forked, or if the group would continue from them although
-// another copy has later blocks. `loses_blocks` accepts only the latter.
-Result<void> check_databases_are_newest(const LedgerCopies& copies, bool loses_blocks);
+// another copy has later blocks. data_loss accepts only the latter.
+Result<void> check_databases_are_newest(const LedgerCopies& copies, Risks accepted);
 
 // Does the same for the node's own database alone, which must also be readable.
-Result<void> check_own_database_is_newest(LedgerCopies copies, bool loses_blocks);
+Result<void> check_own_database_is_newest(LedgerCopies copies, Risks accepted);
 
 // Returns the forks among the databases alone.
 std::vector<Fork> find_database_forks(LedgerCopies copies);

@@ -28,7 +28,7 @@ using testing::IsSubstring;
 class History : public testing::Test {
  protected:
   explicit History(std::size_t node_count = 2) {
-    write_chain({.groups = {{"group0"}}, .node_count = node_count, .has_tries = false}, at("chain")).value();
+    write_chain({.groups = {{"group0"}}, .node_count = node_count}, at("chain")).value();
     grow(0, 0);
   }
 
@@ -59,7 +59,7 @@ class History : public testing::Test {
   }
   std::string recover(bool loses_blocks = false) {
     return error_text_of(
-        recover_chain({.folder = at("chain"), .group = "group0", .request = {.loses_blocks = loses_blocks}}, notify_));
+        recover_chain({.folder = at("chain"), .group = "group0", .request = {.accepted = loses_blocks ? Risks{Risk::data_loss} : Risks()}}, notify_));
   }
 
   const TemporaryFolder folder_{"history"};
@@ -74,13 +74,13 @@ TEST_F(History, RestoreNamesANewerBackupUnlessASealerHasItsBlocks) {
   save(0, "tuesday");
   EXPECT_PRED_FORMAT2(IsSubstring, "tuesday (through block 4) is newer", restore("monday"));
   EXPECT_FALSE(fs::exists(data(0)));
-  EXPECT_EQ(restore("monday", {.loses_blocks = true}), "");
+  EXPECT_EQ(restore("monday", {.accepted = {Risk::data_loss}}), "");
   EXPECT_PRED_FORMAT2(IsSubstring, "gives up blocks", warnings_);
   EXPECT_EQ(restore("tuesday"), "");
   grow(1, 5);
   EXPECT_EQ(restore("monday"), "");
   EXPECT_EQ(awaited_block(), 2);
-  EXPECT_PRED_FORMAT2(IsSubstring, "is newer", restore("monday", {.skips_absent = true}));
+  EXPECT_PRED_FORMAT2(IsSubstring, "is newer", restore("monday", {.accepted = {Risk::absent_members}}));
 }
 
 TEST_F(History, RestoreNamesANewerDatabaseThatWasSetAsideAndANewerArchive) {
@@ -101,9 +101,9 @@ TEST_F(History, ARestoredNodeWaitsForTheBlocksOfAnotherMembersBackup) {
   grow(1, 5);
   save(1, "node1");
   fs::remove_all(data(1));
-  EXPECT_EQ(restore("node0", {.votes = true}), "");
+  EXPECT_EQ(restore("node0", {.accepted = {Risk::rollback}}), "");
   EXPECT_EQ(awaited_block(), 5);
-  EXPECT_EQ(restore("node0", {.votes = true, .skips_absent = true}), "");
+  EXPECT_EQ(restore("node0", {.accepted = {Risk::rollback, Risk::absent_members}}), "");
   EXPECT_EQ(awaited_block(), 0);
 }
 
@@ -145,7 +145,7 @@ TEST_F(HistoryOfFour, ANodeThatDoesNotVoteMayUseAnOlderBackup) {
   grow(0, 4);
   save(0, "tuesday");
   EXPECT_EQ(restore("monday"), "");
-  EXPECT_PRED_FORMAT2(IsSubstring, "is newer", restore("monday", {.votes = true}));
+  EXPECT_PRED_FORMAT2(IsSubstring, "is newer", restore("monday", {.accepted = {Risk::rollback}}));
 }
 
 }  // namespace

@@ -194,14 +194,18 @@ Result<void> plan_pruning(const node::NodeConfig& config, const node::GroupFolde
 Result<std::vector<std::string>> run_pruning(const kv::TikvCluster& cluster, const PrunePlan& plan,
                                              const PruneOptions& options) {
   std::string advice;
-  if (!plan.databases.empty() && !options.is_only_copy)
+  Error refusal{.code = Code::refused};
+  if (!plan.databases.empty() && !options.accepted.has(Risk::unseen_copy)) {
+    refusal.risks.add(Risk::unseen_copy);
     advice +=
         "A stopped copy or clone of this node's directory cannot be detected. If none will ever need this data, add "
         "--accept unseen-copy. ";
-  if (plan.loses_blocks && !options.loses_blocks)
+  }
+  if (plan.loses_blocks && !options.accepted.has(Risk::data_loss)) {
+    refusal.risks.add(Risk::data_loss);
     advice += "To give up the blocks that exist only here, add --accept data-loss.";
-  if (!advice.empty())
-    return fail(Code::refused, "pruning would permanently delete:\n{}{}", plan.listing, trimmed(advice));
+  }
+  if (!advice.empty()) return fail(refusal, "pruning would permanently delete:\n{}{}", plan.listing, trimmed(advice));
   TRY(check_are_closed(cluster, plan.databases));
   std::vector<std::string> deleted;
   for (const kv::TikvDatabase& database : plan.databases) {
@@ -299,12 +303,12 @@ Result<node::MoveReport> move_storage(const std::string& node_folder, std::optio
 }
 
 Result<node::BackedUpGroups> rebuild_journals(const std::string& node_folder, const node::RestoreOptions& options,
-                                              bool is_other_stopped, const Notify& notify) {
+ const Notify& notify) {
   const auto config = TRY(load_stored_node(node_folder));
   if (config.storage != node::StorageEngine::tikv)
     return fail(Code::not_supported, "{} does not use TiKV, so it has no journal; see `hanse restore`", node_folder);
-  if (has_remote_member(config) && !is_other_stopped)
-    return fail(Code::refused,
+  if (has_remote_member(config) && !options.accepted.has(Risk::two_primaries))
+    return fail(Risk::two_primaries,
                 "this node has a standby. If the other process still has its journal, use that process instead. "
                 "Otherwise stop it, and add --accept two-primaries");
   const auto locks = TRY(lock_pair(node_folder));

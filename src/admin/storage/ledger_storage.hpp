@@ -39,9 +39,9 @@ Result<node::MoveReport> move_storage(const std::string& node_folder, std::optio
                                       const OnProgress& on_progress);
 
 // Rebuilds the missing journals of a stopped node. If the other member of its pair is on another machine, this
-// requires `is_other_stopped`, because a running primary would lose its unflushed writes.
+// requires two_primaries, because a running primary would lose its unflushed writes.
 Result<node::BackedUpGroups> rebuild_journals(const std::string& node_folder, const node::RestoreOptions& options,
-                                              bool is_other_stopped, const Notify& notify);
+ const Notify& notify);
 
 // Fails with refused if a running node has the ledger in TiKV open that a restore of `group`, or of all groups, would
 // replace. That takes up to 20 s to find out.
@@ -49,8 +49,7 @@ Result<void> check_no_node_uses_lost_ledgers(const node::NodeConfig& config, con
 
 struct PruneOptions {
   std::string removed_group = {};  // If set, all databases of this group are deleted, and no others.
-  bool is_only_copy = false;       // The operator confirms that no other directory of this node needs the data.
-  bool loses_blocks = false;       // The operator gives up blocks that are in no other database or backup.
+  Risks accepted = {};
 };
 
 // Deletes the stopped node's databases in TiKV that it no longer uses, and returns their prefixes. A node that has

@@ -198,7 +198,7 @@ Result<node::RestoredNode> restore_contents(const std::string& from, const std::
   // An error waits until the backup has been checked, which names a damaged file or another node's backup better.
   const auto opened = open_backup_parts(from, kBackupParts, node_folder, scratch);
   const std::string source = opened.value_or("");
-  const RestOfNode rest{source, named, config.folder, options.trusts_credentials};
+  const RestOfNode rest{source, named, config.folder, options.accepted.has(Risk::old_credentials)};
   node::BackedUp restored;
   const node::CopyMore restore_rest = [&]() -> Result<void> {
     TRY(opened ? rest.restore(restored, notify) : pass(opened));
@@ -250,7 +250,7 @@ Result<RestoreReport> restore_backup(const std::string& from, const std::string&
                 node_folder);
   const auto locks = TRY(lock_pair(node_folder));
   if (options.group.empty()) TRY(protect_other_members_channels(from, config, notify));
-  if (options.loses_blocks) TRY(check_no_node_uses_lost_ledgers(config, options.group));
+  if (options.accepted.has(Risk::data_loss)) TRY(check_no_node_uses_lost_ledgers(config, options.group));
   const std::filesystem::path backup = path_of_copy(from);
   node::RestoreOptions checked = options;
   checked.check_history = [&](const node::GroupFolder& group, const GroupConfig& known, bool is_silent) {

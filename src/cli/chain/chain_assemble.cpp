@@ -57,7 +57,7 @@ Result<Answer> chain_assemble(const AssembleRequest& options) {
 struct InvitationOptions {
   std::string folder, file;
   std::vector<std::string> groups, peers;
-  bool force = false;
+  Risks accepted;
 };
 
 Result<Answer> chain_invite(const InvitationOptions& options) {
@@ -73,7 +73,7 @@ Result<Answer> chain_invite(const InvitationOptions& options) {
 }
 
 Result<Answer> chain_join(const InvitationOptions& options) {
-  const auto [chain, report] = TRY(join_chain(options.folder, options.file, options.force));
+  const auto [chain, report] = TRY(join_chain(options.folder, options.file, options.accepted));
   JsonWriter json;
   json.begin_object().key("folder").text(options.folder);
   write_groups(json, chain);
@@ -100,7 +100,7 @@ void add_chain_assemble(Commands& commands, Command& chain) {
   app.add_option("REQUESTS", options->requests, "request files for all nodes, including yours, in any order")
       ->required();
   add_genesis_options(app, options->plan, options->open);
-  add_risks(app, {outage_risk(options->force)});
+  add_risks(app, options->accepted, {kOutageRisk});
   const auto other = std::make_shared<InvitationOptions>();
   const auto add = [&](const char* verb, const char* description, const char* example, const char* file,
                        Result<Answer> (*run)(const InvitationOptions&)) -> Command& {
@@ -122,7 +122,7 @@ void add_chain_assemble(Commands& commands, Command& chain) {
   Command& join =
       add("join", "configure your nodes to join an existing chain", "hanse chain join /tmp/bank-e chain0.invitation",
           "invitation file written by `hanse chain invite`", chain_join);
-  add_risks(join, {outage_risk(other->force)});
+  add_risks(join, other->accepted, {kOutageRisk});
 }
 
 }  // namespace hanse::cli

@@ -45,18 +45,11 @@ void add_genesis_options(Command& app, ChainPlan& plan, bool& open) {
   app.add_option("--epoch-blocks", plan.consensus.period, "rpbft only: number of blocks between rotations")
       ->check(Range(1u, std::numeric_limits<std::uint32_t>::max()))
       ->default_str(std::to_string(Rotation().period));
-  app.add_option_function(
-         "--state-root", [&plan](const std::string& name) { plan.has_tries = name == "trie"; },
-         "trie: headers commit to the full state, enabling proofs and snapshots; write-set: headers commit only to "
-         "each block's changes (compatible with older releases)")
-      ->one_of_ignoring_case({"trie", "write-set"})
+  const auto ignore = [](const std::string&) {};
+  app.add_option_function("--state-root", ignore, "what headers commit to: the full state, which enables proofs")
+      ->one_of_ignoring_case({"trie"})
       ->default_str("trie");
-  app.add_option_function(
-         "--execution", [&plan](const std::string& name) { plan.has_execution_v2 = name == "v2"; },
-         "execution rules; use v1 if any member runs an older release that lacks this option (v1 is the default with "
-         "--state-root write-set)")
-      ->one_of_ignoring_case({"v1", "v2"})
-      ->default_str("v2");
+  app.add_option_function("--execution", ignore, "execution rules")->one_of_ignoring_case({"v2"})->default_str("v2");
   app.add_option("--web3-chain-id", plan.web3_chain_id,
                  "Ethereum chain ID (EIP-155) of the first group; incremented for each additional group")
       ->capture_default_str();

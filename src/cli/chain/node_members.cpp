@@ -100,9 +100,9 @@ void add_node_members(Commands& commands, Command& node) {
     auto [app, options] = add(verb, description, fmt::format("hanse node {} /tmp/chain node4", verb), run);
     app.add_option("NODE", options->node, "name of a local node, such as node4, or the ID of a remote node")
         ->required();
-    std::vector risks{outage_risk(options->force)};
-    if (verb == "remove") risks.push_back(history_risk(options->may_lose_history));
-    add_risks(app, risks);
+    std::vector risks{kOutageRisk};
+    if (verb == "remove") risks.push_back(kHistoryRisk);
+    add_risks(app, options->accepted, risks);
     return std::pair<Command&, std::shared_ptr<MembershipRequest>>(app, options);
   };
   {

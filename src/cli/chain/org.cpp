@@ -124,7 +124,7 @@ void add_org(Commands& commands) {
   Command& distrusted =
       add("distrust", "reject another organisation's connections and close its sessions",
           "hanse org distrust /tmp/bank-a bank-e", "organisation name, or any of its node request files", org_distrust);
-  add_risks(distrusted, {outage_risk(options->force)});
+  add_risks(distrusted, options->accepted, {kOutageRisk});
 }
 
 void add_node_request(Commands& commands, Command& node) {

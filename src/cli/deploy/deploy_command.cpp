@@ -47,11 +47,13 @@ Result<Answer> deploy_change(const ChangeOptions& options, Format format) {
 }
 
 void add_deploy_risks(Command& verb, deploy::ApplyOptions& options) {
-  add_risks(
-      verb,
-      {{"outage", options.force, "a quorum or version check fails, or the upgrade window is closed", "--force"},
-       {"lift", options.lifted, "a revocation ends, as with lift:client:payments", "--lift"},
-       {"supersede", options.superseded, "a revision from a lost copy of the directory is replaced", "--supersede"}});
+  add_risks(verb, options.accepted,
+            {kOutageRisk,
+             {Risk::version, "the upgrade skips a release, or goes to an older one"},
+             {Risk::outside_window, "the upgrade runs outside the upgrade window"},
+             {Risk::overwrite, "a takeover replaces settings that the file lacks"}},
+            {{"lift", &options.lifted, "a revocation ends, as with lift:client:payments"},
+             {"supersede", &options.superseded, "a revision from a lost copy of the directory is replaced"}});
 }
 
 void add_deploy_init(Commands& commands, Command& noun) {
@@ -129,7 +131,7 @@ void add_deploy_vote(Commands& commands, Command& noun) {
   add_deployment_argument(verb, options->path);
   verb.add_option("--group", options->group, "group ID (default: the first group)");
   verb.add_flag("--against", options->disagrees, "vote against the proposal");
-  add_risks(verb, {outage_risk(options->force)});
+  add_risks(verb, options->accepted, {kOutageRisk});
 }
 
 void add_deploy_agent(Commands& commands, Command& noun) {

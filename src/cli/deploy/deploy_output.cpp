@@ -67,6 +67,10 @@ std::string with_node_names(std::string text, const deploy::Status& status) {
   return text;
 }
 
+std::string advice_to_accept(Risks risks) {
+  return risks == Risks() ? "" : fmt::format(", or add --accept {}", fmt::join(risks.names(), " --accept "));
+}
+
 }  // namespace
 
 Answer plan_answer(const deploy::Plan& plan) {
@@ -88,8 +92,8 @@ Answer apply_answer(const deploy::ApplyResult& result) {
   if (failed_count == 0) add_findings(lines, plan);
   const auto blocked = std::ranges::find_if(plan.steps, &deploy::Step::is_refused);
   if (failed_count == 0 && blocked != plan.steps.end())
-    lines.push_back(fmt::format("refused to {} ({}): {}. Fix the cause, or add --accept outage", blocked->summary,
-                                blocked->process, blocked->obstacle));
+    lines.push_back(fmt::format("refused to {} ({}): {}. Fix the cause{}", blocked->summary, blocked->process,
+                                blocked->obstacle, advice_to_accept(blocked->risks)));
   else if (failed_count == 0 && result.outcome == deploy::Outcome::failed && plan.errors.empty() && !plan.steps.empty())
     lines.push_back(fmt::format("cannot {} ({}): {}", plan.steps.front().summary, plan.steps.front().process,
                                 plan.steps.front().obstacle));

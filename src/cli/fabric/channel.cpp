@@ -15,7 +15,7 @@ namespace hanse::fabric {
 namespace {
 
 constexpr const char* kFabricPeersHelp =
-    "create only blocks that Hyperledger Fabric's own peers accept; implies --validation fabric";
+    "create only blocks that Hyperledger Fabric's own peers accept";
 
 cli::Answer join_answer(const JoinedChannel& joined, std::string text, Json json) {
   for (std::size_t i = 0; i < joined.outcomes.size(); ++i) {
@@ -104,10 +104,9 @@ void add_channel_new(cli::Commands& commands, cli::Command& channel) {
   app.add_option("--consensus", options->consensus,
                  "ordering protocol (default: pbft for four or more nodes, otherwise raft)")
       ->one_of_ignoring_case({"raft", "pbft"});
-  app.add_option("--validation", options->validation,
-                 "validation rules; use legacy only if nodes running an older release must join")
-      ->one_of_ignoring_case({"fabric", "legacy"})
-      ->capture_default_str();
+  app.add_option_function("--validation", [](const std::string&) {}, "validation rules")
+      ->one_of_ignoring_case({"fabric"})
+      ->default_str("fabric");
   app.add_flag("--fabric-peers", options->channel.has_fabric_peers, kFabricPeersHelp);
   app.add_option("--block-size", options->channel.batch.max_message_count, "maximum number of transactions per block")
       ->check(cli::Range(1, 100'000))
@@ -171,13 +170,13 @@ void add_channel_update(cli::Commands& commands, cli::Command& channel) {
       ->check(cli::Range(1, 100'000))
       ->excludes(from);
   app.add_option("--validation", options->validation,
-                 "validate later blocks exactly as Fabric does; nodes running an older release stop at this update")
+                 "validate later blocks exactly as Fabric does")
       ->one_of_ignoring_case({"fabric"})
       ->excludes(from);
   app.add_flag("--fabric-peers", options->enables_fabric_peers, kFabricPeersHelp)->excludes(from);
   several("--sign", options->signers, "MSPID=DIR: also sign as the administrator in this MSP directory");
   app.add_option("--out", options->out_file, "write the update to this file instead of submitting it");
-  cli::add_risks(app, {cli::outage_risk(options->is_forced)});
+  cli::add_risks(app, options->accepted, {cli::kOutageRisk});
 }
 
 struct ProveOptions {

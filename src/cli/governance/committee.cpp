@@ -136,7 +136,7 @@ void add_committee(Commands& commands, Command& node) {
                   "one or more signed copies of the file created by `committee new --out` or `node suspend --out`")
       ->required();
   sending.add_sender_options();
-  add_risks(sending.app, {outage_risk(sending.options->force)});
+  add_risks(sending.app, sending.options->accepted, {kOutageRisk});
   const ActCommand suspending = add(
       node, "suspend", "temporarily suspend a sealer, using the other sealers' node keys instead of a committee vote",
       "hanse node suspend /tmp/chain node3 --for 2h", node_suspend, render_act);
@@ -144,7 +144,7 @@ void add_committee(Commands& commands, Command& node) {
       .add_option("NODE", suspending.options->node, "name of a local node, such as node4, or the ID of a remote node")
       ->required();
   suspending.add_new_act_options();
-  add_risks(suspending.app, {outage_risk(suspending.options->force)});
+  add_risks(suspending.app, suspending.options->accepted, {kOutageRisk});
   add_period_options(suspending.app, {"--for", "--blocks", "length of the suspension"}, suspending.options->suspension,
                      {kUsualSuspension, {precompiled::kActBlocksMax, precompiled::kActSecondsMax}});
 }

@@ -108,8 +108,6 @@ Answer render_founding(const FoundedGroup& founded, bool waits) {
   const GroupConfig& config = founded.genesis.config;
   const std::string digest = spoken_digest(founded.genesis);
   std::string text = fmt::format("{} is the genesis of {}; fingerprint {}\n", founded.file, config.group_id, digest);
-  if (!config.features.has(Feature::execution_v2))
-    text += "It uses execution rules v1, which older releases support.\n";
   JsonWriter json;
   json.begin_object().key("group").text(config.group_id).key("genesis").text(founded.file).key("digest").text(digest);
   json.key("web3_chain_id").number(config.web3_chain_id);
@@ -162,7 +160,7 @@ void add_status_verb(Commands& commands, Command& group, GroupVerb verb, const s
   add_target_options(app, *target);
   app.add_option("GROUP", target->id, "group ID")->required();
   if (verb == GroupVerb::leave) add_signer_options(app, *target);
-  if (verb != GroupVerb::start && verb != GroupVerb::recover) add_risks(app, {outage_risk(target->force)});
+  if (verb != GroupVerb::start && verb != GroupVerb::recover) add_risks(app, target->accepted, {kOutageRisk});
 }
 
 void add_founding_options(Command& app, FoundingRequest& options) {

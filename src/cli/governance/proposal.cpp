@@ -202,7 +202,7 @@ void add_proposal(Commands& commands) {
       "hanse proposal vote /tmp/chain 3", proposal_vote, render_proposal, true, true);
   voting.add_flag("--against", options->disagrees, "vote against the proposal");
   for (Command* app : {&fresh, &voting})
-    add_risks(*app, {outage_risk(options->force), history_risk(options->may_lose_history)});
+    add_risks(*app, options->accepted, {kOutageRisk, kHistoryRisk});
   add("list", "list recent proposals", "hanse proposal list /tmp/chain", proposal_list, render_proposals, false, false)
       .add_flag("--all", options->all, "list all proposals");
   add("show", "show a proposal's changes and votes", "hanse proposal show /tmp/chain 3", proposal_show, render_proposal,

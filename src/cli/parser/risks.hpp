@@ -1,31 +1,32 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// `--accept RISK` is the only way to override a refusal. A risk's name says what may go wrong, and means the same in
-// every command; docs/operate/risks.md lists them. A refusal that the same command can override says
-// "add --accept RISK".
+// `--accept RISK` is the only way to override a refusal. A risk (base/risk.hpp) means the same in every command.
 #pragma once
 
-#include <string_view>
-
+#include "base/risk.hpp"
 #include "cli/parser/options.hpp"
 
 namespace hanse::cli {
 
-struct Risk {
-  std::string name;
-  // A list receives the NAME of each `--accept name:NAME`.
-  ReferenceToOneOf<bool, std::vector<std::string>> accepted;
-  std::string description;
-  std::string released_option;  // It still accepts the risk, but help omits it. May be empty.
+struct RiskOption {
+  Risk risk;
+  const char* description;
+};
+inline constexpr RiskOption kOutageRisk{Risk::outage, "a group or channel may lose its quorum and stop"};
+inline constexpr RiskOption kHistoryRisk{Risk::data_loss, "no remaining member may have the group's old blocks"};
+
+// A risk that is accepted for one thing at a time, with `--accept kind:NAME`.
+struct NamedRiskOption {
+  std::string kind;
+  std::vector<std::string>* names;
+  const char* description;
 };
 
-Risk outage_risk(bool& accepted);
-Risk history_risk(bool& accepted);
+// Call it once for a command. `accepted` and each list of names must outlive the command.
+void add_risks(Command& command, Risks& accepted, const std::vector<RiskOption>& risks,
+               const std::vector<NamedRiskOption>& named = {});
 
-// Call it once for a command.
-void add_risks(Command& command, std::vector<Risk> risks);
-
-// Returns a line with the typed command and each risk that `refusal` asks to add, or "" if it asks for none.
-std::string command_accepting(std::string_view refusal, const std::vector<std::string>& typed);
+// Returns a line with the typed command that also accepts these risks, or "" if there are none.
+std::string command_accepting(Risks risks, std::vector<std::string> typed);
 
 }  // namespace hanse::cli

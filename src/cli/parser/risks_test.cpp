@@ -9,6 +9,8 @@
 
 #include "cli/command.hpp"
 #include "cli/parser/command_table.hpp"
+#include "os/files.hpp"
+#include "testing/source_dir.hpp"
 
 namespace hanse::cli {
 namespace {
@@ -17,17 +19,17 @@ namespace {
 std::string accepted_by(const std::string& line, bool has_named_risk = false) {
   CLI::App app;
   Command command(app);
-  bool outage = false, loss = false;
+  Risks accepted;
   std::vector<std::string> lifted;
-  std::vector<Risk> risks{outage_risk(outage), history_risk(loss)};
-  if (has_named_risk) risks.push_back({"lift", lifted, "a revocation ends", "--lift"});
-  add_risks(command, risks);
+  std::vector<NamedRiskOption> named;
+  if (has_named_risk) named.push_back({"lift", &lifted, "a revocation ends"});
+  add_risks(command, accepted, {kOutageRisk, kHistoryRisk}, named);
   try {
     app.parse(line);
   } catch (const CLI::ParseError&) {
     return "invalid";
   }
-  return fmt::format("{} {} {}", outage, loss, fmt::join(lifted, "+"));
+  return fmt::format("{} {} {}", accepted.has(Risk::outage), accepted.has(Risk::data_loss), fmt::join(lifted, "+"));
 }
 
 TEST(Risks, AcceptsOnlyWhatIsNamed) {
@@ -39,19 +41,24 @@ TEST(Risks, AcceptsOnlyWhatIsNamed) {
   EXPECT_EQ(accepted_by("--accept rollback"), "invalid");
   EXPECT_EQ(accepted_by("--accept lift", true), "invalid");
   EXPECT_EQ(accepted_by("--accept"), "invalid");
+  EXPECT_EQ(accepted_by("--force"), "invalid");
 }
 
-TEST(Risks, ReleasedOptionsKeepTheirMeaning) {
-  EXPECT_EQ(accepted_by("--force"), "true true ");
-  EXPECT_EQ(accepted_by("--force=false"), "false false ");
-  EXPECT_EQ(accepted_by("--accept lift:a --lift b --lift c", true), "false false a+b+c");
+TEST(Risks, EachNameAcceptsOneRiskAndIsInTheManual) {
+  const std::string manual = read_small_file(std::string(kSourceDir) + "/docs/operate/risks.md").value();
+  for (const std::string_view name : kRiskNames) {
+    Risks risks;
+    ASSERT_TRUE(risks.add(name));
+    EXPECT_EQ(risks.names(), std::vector{name});
+    EXPECT_TRUE(manual.contains(fmt::format("\n| `{}` |", name))) << name;
+  }
 }
 
 TEST(Risks, ARefusalLeadsToTheExactCommand) {
-  EXPECT_EQ(command_accepting("add --accept outage. Or add --accept outage", {"group", "stop", "--", "my chain"}),
+  const Error refusal = fail(fail(Risk::outage, "any text").error(), "with context").error();
+  EXPECT_EQ(command_accepting(refusal.risks, {"group", "stop", "--", "my chain"}),
             "To accept this risk: hanse group stop --accept outage -- 'my chain'");
-  EXPECT_EQ(command_accepting("promote the other process with --accept double-vote", {"site", "promote", "a"}), "");
-  EXPECT_EQ(command_accepting("add --accept supersede:12ab", {"deploy", "apply"}), "");
+  EXPECT_EQ(command_accepting(fail(Code::refused, "add --accept outage").error().risks, {"group", "stop"}), "");
 }
 
 TEST(Risks, HelpHasNoOtherOverride) {

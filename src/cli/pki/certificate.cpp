@@ -62,7 +62,7 @@ void add_certificate_web3(Commands& commands, Command& certificate) {
   app.add_option(
       "--out", options->output_folder,
       "write web3.crt and web3.key to this directory for a node on another machine, without changing any local node");
-  add_risks(app, {{"overwrite", options->force, "a certificate that another CA issued is replaced", "--force"}});
+  add_risks(app, options->accepted, {{Risk::overwrite, "a certificate that another CA issued is replaced"}});
   add_authority_options(app, options->authority, kWeb3CertificateDays);
 }
 
@@ -80,7 +80,7 @@ void add_certificate_trust(Commands& commands, Command& certificate) {
           "hanse certificate revoke ./mychain node2\n  hanse certificate revoke ./mychain", revoke_certificates);
   revoked.add_option("WHO", options->who,
                      "node names, client names or certificate files; omit them to re-sign the revocation list");
-  add_risks(revoked, {outage_risk(options->force)});
+  add_risks(revoked, options->accepted, {kOutageRisk});
   add_authority_options(revoked, options->authority);
   add("trust", "trust certificates issued by another CA", "hanse certificate trust ./mychain bank-b-ca.crt",
       trust_authority)
@@ -88,7 +88,7 @@ void add_certificate_trust(Commands& commands, Command& certificate) {
       ->required();
   Command& distrusted = add("distrust", "stop trusting a CA, and reject the certificates it issued",
                             "hanse certificate distrust ./mychain chain0-ca", distrust_authority);
-  add_risks(distrusted, {outage_risk(options->force)});
+  add_risks(distrusted, options->accepted, {kOutageRisk});
   distrusted
       .add_option("NAME", options->name, "CA name as shown by `hanse certificate show`, or a prefix of its fingerprint")
       ->required();
@@ -130,12 +130,12 @@ void add_certificate(Commands& commands) {
                         "hanse certificate issue ./mychain node7.csr node7.crt", issue_node_certificate);
   issued.add_option("REQUEST", options->file, "file written by `hanse certificate request`")->required();
   issued.add_option("FILE", options->output_file, "certificate file to create")->required();
-  add_risks(issued, {{"revoked-key", options->force, "a revoked key gets a new certificate", "--force"}});
+  add_risks(issued, options->accepted, {{Risk::revoked_key, "a revoked key gets a new certificate"}});
   add_authority_options(issued, options->authority);
   Command& installed = add("install", "install an issued certificate or revocation lists",
                            "hanse certificate install ./node0 node0.crt", install_certificate_file);
   installed.add_option("FILE", options->file, "PEM file containing a certificate or revocation lists")->required();
-  add_risks(installed, {outage_risk(options->force)});
+  add_risks(installed, options->accepted, {kOutageRisk});
   add_certificate_web3(commands, noun);
   add_certificate_trust(commands, noun);
 }
@@ -168,7 +168,7 @@ void add_client(Commands& commands) {
   issued.add_option("REQUEST", options->file, "file written by `hanse client request`")->required();
   issued.add_option("FOLDER", options->to, "output directory for ca.crt and sdk.crt")->required();
   issued.add_option("--name", options->name, "override the name in the request");
-  add_risks(issued, {{"revoked-key", options->force, "a revoked key gets a new certificate", "--force"}});
+  add_risks(issued, options->accepted, {{Risk::revoked_key, "a revoked key gets a new certificate"}});
   add_authority_options(issued, options->authority);
 }
 

@@ -23,7 +23,7 @@ struct SiteOptions : SiteRequest {
   std::vector<std::string> names;
   StartOptions start{.within_s = 60};
   std::size_t line_count_max = 10'000;
-  bool has_votes = false, accepts_loss = false;
+  Risks accepted;
 };
 
 Answer render_processes(const std::vector<ProcessHealth>& processes) {
@@ -121,13 +121,13 @@ void add_site_failover(Commands& commands, Command& noun, const std::shared_ptr<
   Command& promote =
       commands.add(noun, "promote", "make a stopped process the primary after etcd or a disk was lost or rolled back",
                    "hanse site promote /tmp/chain/node0/standby0", [options](Format) {
-                     return answer_from(site_promote(options->folder, options->has_votes, options->accepts_loss));
+                     return answer_from(site_promote(options->folder, options->accepted));
                    });
   promote.add_option("DIR", options->folder, "node or standby directory")->required();
   add_risks(
-      promote,
-      {{"double-vote", options->has_votes, "voting resumes at once; safe only for the most recent primary", "--votes"},
-       {"data-loss", options->accepts_loss, "the other process sets its newer data aside", "--accept-data-loss"}});
+      promote, options->accepted,
+      {{Risk::double_vote, "voting resumes at once; safe only for the most recent primary"},
+       {Risk::data_loss, "the other process sets its newer data aside"}});
 
   Command& accept = commands.add(noun, "accept-files",
                                  "let a process that took over with stale access files accept clients and peers again",

@@ -72,14 +72,12 @@ void add_recover(Commands& commands) {
     app.add_option("--group", options->group, "group ID; required if the node has several groups");
     return &app;
   };
-  const Risk lost_blocks{"data-loss", options->request.loses_blocks,
-                         "confirmed transactions are lost if only lost disks, backups or archives have them",
-                         "--lose-blocks"};
+  const RiskOption lost_blocks{Risk::data_loss, "confirmed transactions are lost if only lost disks, backups or archives have them"};
   const char* const of_node = "node directory";
   Command* chain = add("chain", "run all recovery steps; all nodes must be in one directory",
                        "hanse recover chain /tmp/chain", run_recover_chain);
   chain->add_option("DIR", options->folder, "chain directory")->required();
-  add_risks(*chain, {lost_blocks});
+  add_risks(*chain, options->request.accepted, {lost_blocks});
   Command* lost = add("lost", "step 1, on each node that lost its disk: print its recovery ID",
                       "hanse recover lost /tmp/chain/node2", run_recover_lost);
   lost->add_option("DIR", options->folder, of_node)->required();
@@ -93,7 +91,7 @@ void add_recover(Commands& commands) {
       ->allow_extra_args(false);
   state->add_option("--out,--to", options->to, "file to create")->required();
   state->add_option("--view", options->request.view, "view to resume in; set this only if `recover apply` asks for it");
-  add_risks(*state, {lost_blocks});
+  add_risks(*state, options->request.accepted, {lost_blocks});
   Command* taken =
       add("apply", "step 3, on each node that lost its disk: apply the recovery statements before starting the node",
           "hanse recover apply /tmp/chain/node2 node0.statement node1.statement", run_recover_apply);
@@ -102,9 +100,9 @@ void add_recover(Commands& commands) {
   Command* resume = add("resume", "let a sole sealer start although it rejects peers that might have newer blocks",
                         "hanse recover resume /tmp/chain/node0", run_recover_resume);
   resume->add_option("DIR", options->folder, of_node)->required();
-  add_risks(*resume,
-            {{"absent-members", options->skips_absent, "the group forks if a rejected peer has newer blocks", ""},
-             {lost_blocks.name, lost_blocks.accepted, lost_blocks.description, ""}});
+  add_risks(*resume, options->request.accepted,
+            {{Risk::absent_members, "the group forks if a rejected peer has newer blocks"},
+             lost_blocks});
 }
 
 }  // namespace hanse::cli

@@ -51,11 +51,9 @@ std::string describe(const PendingSpend& spend, SpendStatus status) {
   return fmt::format("the {} {}", spend.description, outcome);
 }
 
-Result<std::vector<PendingSpend>> load_note_file(const std::string& path) {
-  std::vector<PendingSpend> spends;
-  if (std::error_code error; !std::filesystem::exists(path, error) && !error) return spends;
-  const std::string text = TRY(read_text_file(path));
-  for (const std::string& line : split(text, '\n')) {
+Result<void> migrate_note_file(const std::string& path, const Hash& domain, outbox::Store& store) {
+  if (std::error_code error; !std::filesystem::exists(path, error) && !error) return {};
+  for (const std::string& line : split(TRY(read_text_file(path)), '\n')) {
     if (line.empty()) continue;
     std::vector<std::string> fields = split(line, '\t');
     fields.resize(3);
@@ -64,45 +62,42 @@ Result<std::vector<PendingSpend>> load_note_file(const std::string& path) {
     if (!counter || !remainder)
       return fail(Code::corrupt, "{} is damaged; check whether your last payment was executed, then delete the file",
                   path);
-    spends.push_back({*counter, *remainder, fields[2]});
+    const PendingSpend spend{*counter, *remainder, fields[2], domain, {}, false, true};
+    TRY(store.add_note("note-" + fields[1], tars::encode(spend), wall_clock_ms()));
   }
-  return spends;
+  if (std::error_code ignored; store.is_durable()) std::filesystem::remove(path, ignored);
+  return {};
 }
 
 Result<PendingSpends> PendingSpends::open(const Token& token, const Address& account, const KeyPair* key) {
-  std::string path =
+  const std::string path =
       fmt::format("{}/confidential/{}-{}", shell::user_directory(), to_hex(token.domain()), to_hex(account));
   FileDescriptor lock = TRY(key != nullptr ? lock_account(path) : Result<FileDescriptor>());
   outbox::Outbox outbox = TRY(client::open_outbox(token.endpoint(), account, key));
-  return PendingSpends(std::move(path), std::move(lock), token.domain(), std::move(outbox));
+  TRY(migrate_note_file(path, token.domain(), outbox.store()));
+  return PendingSpends(std::move(lock), token.domain(), std::move(outbox));
 }
 
 Result<std::vector<PendingSpend>> PendingSpends::load() {
-  auto spends = TRY(load_note_file(path_));
+  std::vector<PendingSpend> spends;
   for (const outbox::Payment& payment : TRY(outbox_.store().find_with_notes())) {
     auto spend = TRY(tars::decode<PendingSpend>(payment.note));
     spend.id = payment.id;
-    spend.state = payment.state;
+    if (!spend.is_migrated) spend.state = payment.state;
     if (spend.domain == domain_) spends.push_back(std::move(spend));
   }
   return spends;
 }
 
 Result<void> PendingSpends::remove_if(const std::function<bool(const PendingSpend&)>& is_done) {
-  std::string kept;
-  bool changes_file = false;
-  for (const PendingSpend& spend : TRY(load())) {
-    if (!spend.id.empty())
-      TRY(is_done(spend) ? outbox_.store().remove_note(spend.id, wall_clock_ms()) : Result<void>());
-    else if (is_done(spend)) changes_file = true;
-    else kept += fmt::format("{}\t{}\t{}\n", spend.counter, to_hex(spend.remainder), spend.description);
-  }
-  return changes_file ? write_small_file(path_, kept, kSecretMode) : Result<void>();
+  for (const PendingSpend& spend : TRY(load()))
+    if (is_done(spend)) TRY(outbox_.store().remove_note(spend.id, wall_clock_ms()));
+  return {};
 }
 
 Result<void> PendingSpends::settle() {
   for (const PendingSpend& spend : TRY(load())) {
-    if (spend.id.empty() || spend.state != outbox::State::pending) continue;
+    if (spend.is_migrated || spend.state != outbox::State::pending) continue;
     if (!spend.has_users_id) TRY(outbox_.cancel(spend.id));
     const auto settled = client::finish_payment(outbox_, spend.id);
     if (!settled)

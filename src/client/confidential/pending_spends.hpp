@@ -21,6 +21,7 @@ struct PendingSpend {
   // The payment's digest, if its command had --acknowledge. Repeating that command does not acknowledge this spend.
   std::optional<Hash> own_command = {};
   bool has_users_id = false;  // The user can ask for its outcome by ID, so it needs no acknowledgement.
+  bool is_migrated = false;   // The outbox never had its payment, and does not know the outcome.
 
   // These come from the outbox, and are not part of the note.
   std::string id = {};
@@ -29,6 +30,7 @@ struct PendingSpend {
   static void fields(auto& self, auto&& field) {
     field(1, self.counter), field(2, self.remainder), field(3, self.description), field(4, self.domain);
     field(5, self.own_command), field(6, self.has_users_id);
+    field(7, self.is_migrated);
   }
 };
 
@@ -42,8 +44,8 @@ enum class SpendStatus : std::uint8_t {
 SpendStatus status_of(const PendingSpend& spend, const AccountState& account);
 std::string describe(const PendingSpend& spend, SpendStatus status);
 
-// Reads the notes that earlier releases kept in a file. Errors: corrupt, io.
-Result<std::vector<PendingSpend>> load_note_file(const std::string& path);
+// Migration: moves the notes that releases before 0.3.1 kept in a file into the outbox. Errors: corrupt, io.
+Result<void> migrate_note_file(const std::string& path, const Hash& domain, outbox::Store& store);
 
 class PendingSpends {
  public:
@@ -59,10 +61,9 @@ class PendingSpends {
   Result<bool> has_payment(const std::string& id);
 
  private:
-  PendingSpends(std::string path, FileDescriptor lock, const Hash& domain, outbox::Outbox outbox)
-      : path_(std::move(path)), lock_(std::move(lock)), domain_(domain), outbox_(std::move(outbox)) {}
+  PendingSpends(FileDescriptor lock, const Hash& domain, outbox::Outbox outbox)
+      : lock_(std::move(lock)), domain_(domain), outbox_(std::move(outbox)) {}
 
-  std::string path_;  // of the note file
   FileDescriptor lock_;
   Hash domain_;
   outbox::Outbox outbox_;

@@ -6,6 +6,7 @@
 #include "client/confidential/auditor.hpp"
 #include "client/confidential/pending_spends.hpp"
 #include "client/confidential/receipt.hpp"
+#include "codec/tars.hpp"
 #include "os/files.hpp"
 
 namespace hanse::wallet {
@@ -71,15 +72,20 @@ TEST(PendingSpends, TheOutboxDecidesOnlyWhatTheStateCannot) {
   EXPECT_EQ(status_of(spend, {.counter = 5}), SpendStatus::waiting);
 }
 
-TEST(PendingSpends, ADamagedFileIsNotTakenForAnEmptyOne) {
+TEST(PendingSpends, MoveFromAnOldFileIntoTheOutboxOnce) {
   const TemporaryFolder directory("pending");
   const std::string path = directory.path() / "spends";
-  EXPECT_TRUE(load_note_file(path).value().empty());
-  ASSERT_TRUE(write_small_file(path, "7\t" + std::string(64, '0') + "\ttransfer to someone\n", kSecretMode));
-  EXPECT_EQ(load_note_file(path).value().at(0).description, "transfer to someone");
-  ASSERT_TRUE(write_small_file(path, "7\n", kSecretMode));
-  ASSERT_FALSE(load_note_file(path));
-  EXPECT_EQ(load_note_file(path).error().code, Code::corrupt);
+  const auto store = outbox::Store::open(directory.path() / "outbox", {}).value();
+  const std::string line = "7\t" + std::string(64, '0') + "\ttransfer to someone\n";
+  ASSERT_TRUE(write_small_file(path, line + "7\n", kSecretMode));
+  EXPECT_EQ(migrate_note_file(path, {}, *store).error().code, Code::corrupt);
+  ASSERT_TRUE(write_small_file(path, line, kSecretMode));
+  ASSERT_TRUE(migrate_note_file(path, {}, *store));
+  EXPECT_FALSE(std::filesystem::exists(path));
+  ASSERT_TRUE(migrate_note_file(path, {}, *store));
+  const auto payments = store->find_with_notes().value();
+  ASSERT_EQ(payments.size(), 1U);
+  EXPECT_EQ(tars::decode<PendingSpend>(payments[0].note).value().description, "transfer to someone");
 }
 
 TEST(Audit, FailsUnlessBalancesAndHoldsEqualThePool) {

@@ -310,7 +310,6 @@ TEST(SendErrors, OnlyAKnownRejectionProvesThatTheNodeLacksTheTransaction) {
       {web3, -32000, "nonce too low", Verdict::unknown},
       {web3, -32000, "replacement transaction underpriced", Verdict::unknown},
       {web3, -32000, "txpool is full", Verdict::deferred},
-      {web3, -32000, "txpool is full: too many clients are waiting on this node", Verdict::unknown},
       {web3, -32005, "limit exceeded: the link is overloaded", Verdict::unknown},
       {web3, -32005, "rate limit exceeded; retry in 1 s", Verdict::deferred},
       {web3, 4100, "access denied", Verdict::rejected},

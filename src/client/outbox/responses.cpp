@@ -131,8 +131,7 @@ Delivery classify_send_error(TransactionKind kind, const Response& response) {
   };
   // FISCO BCOS reports these with a receipt's status.
   const auto is_status = [&](TransactionStatus status) { return error.rpc_code == number_of(status); };
-  // Earlier releases report a full pool if too many clients are waiting, although they accept the transaction.
-  if (error.text.contains(kDroppedFromPool) || error.text.contains("too many clients are waiting")) return delivery;
+  if (error.text.contains(kDroppedFromPool)) return delivery;
   if (const auto* known = std::ranges::find_if(kKnownErrors, is); known != std::end(kKnownErrors))
     return {known->verdict, {known->code, error.text, response.error_data}};
   if (error.code == Code::rate_limited || sdk::retry_after(error)) delivery.verdict = Verdict::deferred;

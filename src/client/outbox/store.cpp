@@ -134,6 +134,13 @@ Result<std::vector<Payment>> Store::find_with_notes() {
   return read_payments(statement);
 }
 
+Result<void> Store::add_note(const std::string& id, Bytes note, TimeMs now_ms) {
+  return update(now_ms, [&](OpenPayments&) -> Result<void> {
+    if (TRY(find(id))) return {};
+    return save({.id = id, .note = std::move(note), .state = State::cancelled, .network = network_}, now_ms);
+  });
+}
+
 Result<void> Store::remove_note(const std::string& id, TimeMs now_ms) {
   return update(now_ms, [&](OpenPayments& open) -> Result<void> {
     open.remove_note(id);

@@ -27,6 +27,8 @@ class Store {
 
   Result<std::optional<Payment>> find(const std::string& id);
   Result<std::vector<Payment>> find_with_notes();  // Oldest first.
+  // Keeps a note for a payment that was sent without the outbox. Does nothing if the ID is in use.
+  Result<void> add_note(const std::string& id, Bytes note, TimeMs now_ms);
   Result<void> remove_note(const std::string& id, TimeMs now_ms);
   // Deletes some of the payments that finished before this time and have no note.
   Result<void> prune(TimeMs before_ms);

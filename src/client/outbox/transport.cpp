@@ -24,8 +24,7 @@ Response response_in(const sdk::JsonRpcClient& client, const simdjson::dom::elem
   return response;
 }
 
-// Proxies choose their own wording, so only the status in the transport's message identifies this error.
-bool is_too_large(const Result<std::string>& body) { return !body && body.error().text.contains("HTTP status 413"); }
+bool is_too_large(const Result<std::string>& body) { return !body && body.error().cause == Cause::request_too_large; }
 
 Response send_single(sdk::JsonRpcClient& client, const Request& request) {
   constexpr std::int32_t kServerError = -32000;

@@ -53,11 +53,10 @@ std::vector<std::string> toolchain_paths() {
 
 }  // namespace
 
-Result<bool> needs_sandbox(const SandboxSettings& settings, const ExternalBuilder* builder, Installation installation,
+Result<bool> needs_sandbox(const SandboxSettings& settings, const ExternalBuilder* builder,
                            const Result<void>& support) {
   const auto wanted = builder != nullptr && builder->is_sandboxed ? builder->is_sandboxed : settings.is_enabled;
   if (wanted == false) return false;
-  if (!wanted && installation == Installation::before_sandbox && (builder != nullptr || !support)) return false;
   if (support) return true;
   return fail(Code::not_supported,
               "this machine cannot run chaincode in a sandbox: {}; to let chaincode run with access to the node's "
@@ -67,10 +66,9 @@ Result<bool> needs_sandbox(const SandboxSettings& settings, const ExternalBuilde
 }
 
 Result<std::optional<ChaincodeSandbox>> ChaincodeSandbox::create_if_needed(const SandboxSettings& settings,
-                                                                           const ExternalBuilder* builder,
-                                                                           Installation installation, AccessRules own,
+                                                                           const ExternalBuilder* builder, AccessRules own,
                                                                            const fs::path& scratch) {
-  const bool is_needed = TRY(needs_sandbox(settings, builder, installation));
+  const bool is_needed = TRY(needs_sandbox(settings, builder));
   if (!is_needed) return std::nullopt;
   if (builder != nullptr) own.readable.push_back(builder->path);
   const std::vector<std::string> system = system_paths();

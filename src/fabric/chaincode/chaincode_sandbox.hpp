@@ -9,13 +9,9 @@
 
 namespace hanse::fabric {
 
-// Which release installed a package.
-enum class Installation : std::uint8_t { current, before_sandbox };
-
-// Applies the setting of `builder`, or that of the built-in package types if it is null. Without a setting, a package
-// from before the sandbox keeps running outside it if the machine has none, or if its builder may need Docker or other
-// resources of the machine. Errors: not_supported, with the setting that would allow the package to run.
-Result<bool> needs_sandbox(const SandboxSettings& settings, const ExternalBuilder* builder, Installation installation,
+// Applies the setting of `builder`, or that of the built-in package types if it is null. Errors: not_supported, with the
+// setting that would allow the package to run.
+Result<bool> needs_sandbox(const SandboxSettings& settings, const ExternalBuilder* builder,
                            const Result<void>& support = Sandbox::check_support());
 
 // The rules and the private home directory of one build, or of one run of a chaincode. It must outlive its processes.
@@ -25,8 +21,7 @@ class ChaincodeSandbox {
   // and the settings. The home directory is created in `scratch`. Errors: those of needs_sandbox(), io, bad_config (a
   // granted path contains one of the node's private paths).
   static Result<std::optional<ChaincodeSandbox>> create_if_needed(const SandboxSettings& settings,
-                                                                  const ExternalBuilder* builder,
-                                                                  Installation installation, AccessRules own,
+                                                                  const ExternalBuilder* builder, AccessRules own,
                                                                   const std::filesystem::path& scratch);
 
   // Adds the rules, and the variables that name the home directory. An empty `directory` means the home directory.

@@ -92,11 +92,6 @@ Result<void> Chaincodes::start() {
   return {};
 }
 
-Installation Chaincodes::installation_of(const std::string& package_id) const {
-  std::error_code error;
-  return fs::exists(marker_of(package_id), error) || error ? Installation::current : Installation::before_sandbox;
-}
-
 void Chaincodes::check_sandbox() {
   const SandboxSettings& sandbox = settings_.external.sandbox;
   std::vector<const ExternalBuilder*> builders;
@@ -106,7 +101,7 @@ void Chaincodes::check_sandbox() {
   for (const ExternalBuilder* builder : builders) {
     const std::string name = builder != nullptr ? builder->name : "";
     const std::string subject = builder != nullptr ? "external builder " + name : "the peer's own builds";
-    const auto is_needed = needs_sandbox(sandbox, builder, Installation::current);
+    const auto is_needed = needs_sandbox(sandbox, builder);
     if (is_needed == false) {
       log_.warn("sandbox = false for {}, so chaincode can read the node's keys", subject);
       continue;
@@ -114,18 +109,13 @@ void Chaincodes::check_sandbox() {
     if (!is_needed) warnings.insert(is_needed.error().text);
     else if (!can_restrict_ports())
       log_.warn("sandbox_ports is not in force for {}, because it needs Linux 6.7 or later", subject);
-    for (const auto& [id, package] : packages_)
-      if (package.builder == name && !package.is_service() && (builder != nullptr || is_program(package)) &&
-          needs_sandbox(sandbox, builder, installation_of(id)) == false)
-        warnings.insert(
-            fmt::format("chaincode {} was installed by an earlier release, and runs without a sandbox", id));
   }
   sandbox_warnings_.assign(warnings.begin(), warnings.end());
 }
 
 Result<void> Chaincodes::build_program(const Package& package, const std::stop_token& stop) const {
   const auto sandbox = TRY(ChaincodeSandbox::create_if_needed(
-      settings_.external.sandbox, nullptr, Installation::current,
+      settings_.external.sandbox, nullptr,
       {.writable = {path_of(package.id)}, .ports = unused_ephemeral_ports()}, builders_.scratch()));
   return sandbox ? build(program_of(package), *sandbox, builders_.log_file(), stop) : build(program_of(package), stop);
 }
@@ -188,7 +178,7 @@ Result<Package> Chaincodes::store(const std::string& bytes, const std::stop_toke
     remove_builds();
     return package;
   }
-  TRY(write_small_file(marker_of(id), "", kPublicMode));
+  TRY(write_small_file(path_of(id) + ".sandbox", "", kPublicMode));  // Release 0.4.0 would omit the sandbox otherwise.
   TRY(write_small_file(path_of(id) + ".tar.gz", bytes, kSecretMode));
   return package;
 }
@@ -244,8 +234,7 @@ Result<void> Chaincodes::launch_with_builder(const Package& package, Launch& int
   // Without a port no builder is configured, which start() reports.
   const auto credentials = TRY(builder_port_ ? builder_port_->issue(package.id, settings_.msp_id) : RunCredentials());
   auto started = TRY(builders_.start(package, builder_output_of(package.id), credentials.chaincode_json,
-                                     path_of(package.id) + ".log", builder_port_ ? builder_port_->port() : 0,
-                                     installation_of(package.id)));
+                                     path_of(package.id) + ".log", builder_port_ ? builder_port_->port() : 0));
   into.started.emplace(std::move(started));
   into.certificate_hash = credentials.certificate_hash;
   return {};
@@ -255,7 +244,7 @@ Result<void> Chaincodes::launch_program(const Package& package, Launch& into) {
   if (!settings_.builds) return fail(Code::not_supported, "[chaincode] build is disabled in fabric.ini");
   const auto own = TRY(net::parse_host_port(settings_.own_address));
   auto sandbox = TRY(ChaincodeSandbox::create_if_needed(
-      settings_.external.sandbox, nullptr, installation_of(package.id),
+      settings_.external.sandbox, nullptr,
       {.writable = {path_of(package.id)}, .ports = {{own.port, own.port}}}, builders_.scratch()));
   const ChaincodeProcess::Peer peer{settings_.own_address, settings_.msp_id, into.secret_name,
                                     path_of(package.id) + ".log"};

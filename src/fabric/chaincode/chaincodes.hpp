@@ -81,9 +81,6 @@ class Chaincodes {
   std::string path_of(const std::string& package_id) const;
   ChaincodeProgram program_of(const Package& package) const;
   std::string builder_output_of(const std::string& package_id) const { return path_of(package_id) + ".build"; }
-  // This file marks a package that was installed by a release with a sandbox.
-  std::string marker_of(const std::string& package_id) const { return path_of(package_id) + ".sandbox"; }
-  Installation installation_of(const std::string& package_id) const;
   void check_sandbox();
   Result<void> build_program(const Package& package, const std::stop_token& stop) const;
   Result<void> launch_program(const Package& package, Launch& into);

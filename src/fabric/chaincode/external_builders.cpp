@@ -167,7 +167,7 @@ Result<BuilderOutcome> ExternalBuilders::build(const RawPackage& raw, const fs::
   TRY(steps.prepare(raw));
   for (const ExternalBuilder& builder : settings_.builders) {
     auto sandbox = TRY(ChaincodeSandbox::create_if_needed(
-        settings_.sandbox, &builder, Installation::current,
+        settings_.sandbox, &builder,
         {.writable = {steps.source, steps.metadata, steps.built, steps.released}, .ports = unused_ephemeral_ports()},
         scratch()));
     steps.sandbox.reset();
@@ -188,7 +188,7 @@ Result<BuilderOutcome> ExternalBuilders::build(const RawPackage& raw, const fs::
 
 Result<StartedChaincode> ExternalBuilders::start(const Package& package, const fs::path& output,
                                                  const std::string& chaincode_json, const std::string& log_file,
-                                                 std::uint16_t peer_port, Installation installation) const {
+                                                 std::uint16_t peer_port) const {
   const ExternalBuilder* const builder = find(package.builder);
   if (builder == nullptr)
     return fail(Code::not_found, "the package needs [builder.{}], which is missing from fabric.ini",
@@ -197,7 +197,7 @@ Result<StartedChaincode> ExternalBuilders::start(const Package& package, const f
   TRY(write_small_file(directory.path() / "chaincode.json", chaincode_json, kSecretMode, false));
   const Argv directories{output / "bld", directory.path()};
   auto sandbox =
-      TRY(ChaincodeSandbox::create_if_needed(settings_.sandbox, builder, installation,
+      TRY(ChaincodeSandbox::create_if_needed(settings_.sandbox, builder,
                                              {.writable = directories, .ports = {{peer_port, peer_port}}}, scratch()));
   auto process = TRY(start_script(*builder, "run", directories, log_file, sandbox));
   return StartedChaincode{std::move(directory), std::move(sandbox), std::move(process)};

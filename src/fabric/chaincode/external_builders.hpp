@@ -49,7 +49,7 @@ class ExternalBuilders {
   // and those of needs_sandbox() and ChaincodeSandbox.
   Result<StartedChaincode> start(const Package& package, const std::filesystem::path& output,
                                  const std::string& chaincode_json, const std::string& log_file,
-                                 std::uint16_t peer_port = 0, Installation installation = Installation::current) const;
+                                 std::uint16_t peer_port = 0) const;
 
  private:
   const BuilderSettings settings_;

@@ -150,9 +150,9 @@ class SandboxedBuild : public ExternalBuild {
     settings_.sandbox = {.private_paths = {key_}};
     ASSERT_TRUE(write_small_file(key_, "secret", kSecretMode, false));
   }
-  std::string output_of_run(const Package& package, Installation installation) const {
+  std::string output_of_run(const Package& package) const {
     fs::remove(root_ / "log");
-    const auto started = builders().start(package, output_, "{}", root_ / "log", 0, installation);
+    const auto started = builders().start(package, output_, "{}", root_ / "log", 0);
     EXPECT_TRUE(started.value().process.wait_until(std::chrono::steady_clock::now() + std::chrono::minutes(1)));
     return read_small_file(root_ / "log").value();
   }
@@ -164,8 +164,7 @@ TEST_F(SandboxedBuild, ReadsTheNodesKeyInNoStep) {
   const std::string script = "if cat " + key_ + "; then exit 1; fi; test -z \"$HOME\" || touch $HOME/a $TMPDIR/b";
   add_builder("a", {{"detect", script}, {"build", script}, {"release", script}, {"run", script}});
   const Package package = built();
-  EXPECT_TRUE(output_of_run(package, Installation::current).contains("Permission denied"));
-  EXPECT_EQ(output_of_run(package, Installation::before_sandbox).substr(0, 6), "secret");
+  EXPECT_TRUE(output_of_run(package).contains("Permission denied"));
 }
 
 TEST_F(SandboxedBuild, CannotMakeThePeerFollowALink) {
@@ -184,15 +183,13 @@ TEST(SandboxChoice, NeedsASettingOnAMachineWithoutSupport) {
   const Result<void> present, absent = fail(Code::not_supported, "no Landlock");
   const ExternalBuilder plain{"a"}, exempt{.is_sandboxed = false}, confined{.is_sandboxed = true};
   const SandboxSettings unset, on{.is_enabled = true}, off{.is_enabled = false};
-  using enum Installation;
-  EXPECT_EQ(needs_sandbox(unset, nullptr, before_sandbox, present), true);
-  EXPECT_EQ(needs_sandbox(unset, nullptr, before_sandbox, absent), false);
-  EXPECT_EQ(needs_sandbox(on, &plain, before_sandbox, present), true);
-  EXPECT_EQ(needs_sandbox(on, &exempt, current, present), false);
-  EXPECT_EQ(needs_sandbox(off, &confined, current, present), true);
-  EXPECT_EQ(needs_sandbox(off, &plain, current, absent), false);
-  EXPECT_FALSE(needs_sandbox(on, nullptr, before_sandbox, absent).has_value());
-  EXPECT_TRUE(needs_sandbox(unset, &plain, current, absent).error().text.contains("[chaincode] sandbox = false"));
+  EXPECT_EQ(needs_sandbox(unset, nullptr, present), true);
+  EXPECT_EQ(needs_sandbox(on, &plain, present), true);
+  EXPECT_EQ(needs_sandbox(on, &exempt, present), false);
+  EXPECT_EQ(needs_sandbox(off, &confined, present), true);
+  EXPECT_EQ(needs_sandbox(off, &plain, absent), false);
+  EXPECT_FALSE(needs_sandbox(on, nullptr, absent).has_value());
+  EXPECT_TRUE(needs_sandbox(unset, &plain, absent).error().text.contains("[chaincode] sandbox = false"));
 }
 
 Result<BuilderSettings> builder_settings_in(const std::string& text) {

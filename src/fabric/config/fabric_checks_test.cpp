@@ -152,7 +152,6 @@ TEST_F(FabricChecks, ApplyToUpdatesOnlyIfTheChannelServesFabric) {
   EXPECT_TRUE(accepts(*next, *next, true)) << "Fabric's peers already run on this defect";
   network_.plan.has_fabric_peers = true;
   EXPECT_FALSE(accepts(*next, *network_.config(), false));
-  EXPECT_EQ(restriction_for_older_nodes(*next, *network_.config()).version, 4U);
 }
 
 }  // namespace

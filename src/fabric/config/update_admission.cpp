@@ -130,15 +130,6 @@ Result<void> check_listed_admins(const ChannelConfig& current, const ChannelConf
   return {};
 }
 
-bool has_non_p256_consenter(const ChannelConfig& config) {
-  return std::ranges::any_of(config.consenters, is_hashed_key_id, &ConsenterEntry::tls_key);
-}
-
-bool has_sm3_organisation(const ChannelConfig& config) {
-  const auto uses_sm3 = [&](const Organisation& one) { return config.msps->find(one.msp_id)->uses_sm3(); };
-  return std::ranges::any_of(config.peers, uses_sm3) || std::ranges::any_of(config.orderers, uses_sm3);
-}
-
 }  // namespace
 
 Result<void> check_update_admission(const ChannelConfig& current, const ChannelConfig& next, std::int64_t now_ms) {
@@ -158,16 +149,6 @@ Result<void> check_consenter_certificates(const ChannelConfig& config) {
       return fail(Code::bad_request, "Fabric's peers would reject this configuration: {}", defects.front());
   const ConsenterVerifier verifier(config);
   for (const BftConsenter& one : consenters_of(config)) TRY(verifier.verify(one));
-  return {};
-}
-
-VersionRestriction restriction_for_older_nodes(const ChannelConfig& current, const ChannelConfig& next) {
-  if (!current.has_capability(kFabricPeersCapability) && next.has_capability(kFabricPeersCapability))
-    return {4, "cannot prepare the channel for Fabric's peers"};
-  if (!has_sm3_organisation(current) && has_sm3_organisation(next)) return {3, "organisations cannot use SM2 and SM3"};
-  if (current.rules == ValidationRules::legacy && next.rules == ValidationRules::fabric)
-    return {2, "cannot enable Fabric's validation rules"};
-  if (!has_non_p256_consenter(current) && has_non_p256_consenter(next)) return {1, "consenter TLS keys must be P-256"};
   return {};
 }
 

@@ -2,7 +2,7 @@
 // Copyright the Hanse authors
 // The rules that an orderer applies when it receives a configuration update, in addition to apply_update().
 //
-// They must never decide whether a proposal or a block is valid: older nodes do not apply them, and stored blocks may
+// They must never decide whether a proposal or a block is valid: stored blocks may
 // break them. A defect that the current configuration already has does not prevent other updates.
 #pragma once
 #include "fabric/config/channel_config.hpp"
@@ -20,13 +20,5 @@ Result<void> check_update_admission(const ChannelConfig& current, const ChannelC
 // Checks that Hanse can order a new channel, and the certificates of its consenters, ignoring expiry. Errors:
 // bad_request, and ChannelConfig::orderable.
 Result<void> check_consenter_certificates(const ChannelConfig& config);
-
-struct VersionRestriction {
-  std::uint32_t version = 0;  // The protocol version that all nodes need.
-  std::string_view text;      // What applies until they have it, such as "consenter TLS keys must be P-256".
-};
-
-// Returns the highest version that a feature needs which `next` has and `current` lacks, or version 0.
-VersionRestriction restriction_for_older_nodes(const ChannelConfig& current, const ChannelConfig& next);
 
 }  // namespace hanse::fabric

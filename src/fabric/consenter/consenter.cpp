@@ -121,16 +121,19 @@ void Consenter::on_synced(const SyncPoint& point) {
   step(group::Appended{point.number});
 }
 
-void Consenter::on_message(const NodeId& from, BytesView bytes) {
+std::optional<Features> Consenter::on_message(const NodeId& from, BytesView bytes) {
   auto message = decode_message(bytes);
   if (!message || (config_->consensus != ConsensusKind::raft && !has_commit_seals(*message))) {
     log_.debug("dropped a message from another consenter: {}",
                message ? "a Commit message has no seal" : message.error().text);
-    return;
+    return std::nullopt;
   }
+  const auto* status = std::get_if<group::SyncStatus>(std::get_if<group::PeerMessage>(&*message));
+  const auto features = status != nullptr ? std::optional(Features{status->supported_features}) : std::nullopt;
   if (auto* vote = std::get_if<SignedVote>(&*message)) handle(from, std::move(*vote));
   else if (const auto* introduction = std::get_if<Introduction>(&*message)) handle(from, *introduction);
   else handle_peer_message(from, std::get<group::PeerMessage>(std::move(*message)));
+  return features;
 }
 
 void Consenter::handle_peer_message(const NodeId& from, group::PeerMessage peer) {

@@ -65,8 +65,9 @@ class Consenter final : private node::CoreHost {
   void stop();
   void on_tick(TimeMs now_ms, TimeMs overshoot_ms = 0);
   void on_peer(const NodeId& peer, bool is_connected);
-  // Handles a message, or drops it if it is malformed. The caller must have authenticated `from`.
-  void on_message(const NodeId& from, BytesView bytes);
+  // Handles a message, or drops it if it is malformed. The caller must have authenticated `from`. Returns the
+  // features that the sender supports, if the message is a status.
+  std::optional<Features> on_message(const NodeId& from, BytesView bytes);
   void on_synced(const SyncPoint& point);
   // Offers the envelopes to the pool, and calls each reply exactly once before it returns.
   void submit(std::vector<Submission> submissions);

@@ -70,7 +70,6 @@ void ConsenterLinks::dial(Link& link) {
 }
 
 void ConsenterLinks::on_response(Link& link, const LinkResponse& response) {
-  link.protocol_version = response.protocol_version;
   if (link.is_connected) return;
   const bool has_base = response.base_hash.size() == Hash::kSize && response.base_number > 0;
   link.base = has_base ? ChannelBase{response.base_number, Hash::of(as_bytes(response.base_hash))} : ChannelBase();
@@ -139,11 +138,6 @@ void ConsenterLinks::dial_soon(const NodeId& consenter) { links_.at(consenter).d
 std::size_t ConsenterLinks::connected_count() const {
   return static_cast<std::size_t>(
       std::ranges::count_if(links_, [](const auto& one) { return one.second.is_connected; }));
-}
-
-std::uint64_t ConsenterLinks::protocol_version(const NodeId& consenter) const {
-  const auto link = links_.find(consenter);
-  return link == links_.end() ? 0 : link->second.protocol_version;
 }
 
 }  // namespace hanse::fabric

@@ -51,8 +51,6 @@ class ConsenterLinks {
   std::optional<NodeId> consenter_with(const net::TlsPeer& peer) const;
   void dial_soon(const NodeId& consenter);  // Skips the redial delay. Call it when that consenter connects.
   std::size_t connected_count() const;
-  // Returns the protocol version that the consenter announced last, or 0 if it has not been reached yet.
-  std::uint64_t protocol_version(const NodeId& consenter) const;
   // Returns the latest base above this orderer's that so many of the consenters in `config` report that one of them
   // must be honest.
   std::optional<ReportedBase> later_base(const ChannelConfig& config) const;
@@ -66,7 +64,6 @@ class ConsenterLinks {
     bool is_connected = false;
     TimeMs due_ms = 0;
     std::string problem;  // The error that was logged last.
-    std::uint64_t protocol_version = 0;
     ChannelBase base;
     bool was_rejected = false;
     TimeMs rejection_due_ms = 0;

@@ -7,6 +7,7 @@
 #include "fabric/consenter/rows.hpp"
 #include "fabric/transport/stores.hpp"
 #include "fabric/wire/envelopes.hpp"
+#include "protocol/release_window.hpp"
 
 namespace hanse::fabric {
 namespace {
@@ -317,18 +318,6 @@ std::vector<NodeId> OrderedChannel::non_voters() const {
   return std::move(core.silent);
 }
 
-std::vector<std::string> OrderedChannel::outdated_nodes(const ChannelConfig& next, std::uint32_t version) const {
-  std::vector<std::string> addresses = context_.outdated_peers(id_, version);
-  for (const ConsenterEntry& one : next.consenters) {
-    // A consenter with a new key cannot connect yet. If that key is not P-256, its version is at least 1.
-    const bool is_new = std::ranges::count(config()->consenters, one.tls_key, &ConsenterEntry::tls_key) == 0;
-    if ((is_new && version == 1 && is_hashed_key_id(one.tls_key)) || one.tls_key == context_.keys.tls.identity().key_id)
-      continue;
-    if (!links_ || links_->protocol_version(one.vote_key) < version) addresses.push_back(one.address);
-  }
-  return addresses;
-}
-
 OrderingStatus OrderedChannel::status() const {
   const ConfigPtr known = joined_config_ ? joined_config_ : config();
   if (!known) return {"other", "failed", failure_, is_disk_failing_};
@@ -396,7 +385,10 @@ void OrderedChannel::accept_link(const GrpcStreamPtr& stream) {
       const auto sender = self && self->consenter_ ? self->links_->consenter_with(stream->peer()) : std::nullopt;
       if (!sender) return stream->finish({GrpcCode::permission_denied, "this orderer is no longer a consenter"});
       self->heard_ms_[*sender] = self->context_.runtime.steady_ms();
-      self->consenter_->on_message(*sender, as_bytes(message));
+      const auto features = self->consenter_->on_message(*sender, as_bytes(message));
+      if (!features) return;
+      if (const auto checked = check_peer_features(stream->peer().name(), *features); !checked)
+        stream->finish({GrpcCode::failed_precondition, checked.error().text});
     };
   });
 }

@@ -27,8 +27,6 @@ struct OrdererContext {
   OrdererKeys keys;
   std::string folder;
   bool requires_client_auth = false;
-  // Returns the addresses of the channel's peers with an older protocol version, as far as this node knows them.
-  std::function<std::vector<std::string>(const std::string& channel_id, std::uint32_t version)> outdated_peers;
   std::string left_folder;  // As in node::ChannelFiles.
 };
 
@@ -64,8 +62,6 @@ class OrderedChannel final : public BlockSource, public std::enable_shared_from_
   // Returns the consenters that are connected but report that they do not vote, itself included.
   std::vector<NodeId> non_voters() const;
   bool has_forked() const { return has_forked_; }  // If true, the channel stays closed until the node restarts.
-  // Returns the addresses of the consenters of `next`, and of the peers, that may have an older protocol version.
-  std::vector<std::string> outdated_nodes(const ChannelConfig& next, std::uint32_t version) const;
   // Returns the configuration that the orderer joined with while it is still fetching the blocks before it, else null.
   const ConfigPtr& onboarding_config() const { return joined_config_; }
   const Consenter* consenter() const { return consenter_.get(); }  // Returns null unless it is running.

@@ -37,18 +37,6 @@ Result<void> check_writer(const ChannelConfig& config, const Envelope& envelope,
   return {};
 }
 
-// An older node would reject the configuration and stop, so all nodes must be upgraded first.
-Result<void> check_node_versions(const OrderedChannel& channel, const ChannelConfig& config,
-                                 const ChannelConfig& next) {
-  const auto [version, restriction] = restriction_for_older_nodes(config, next);
-  if (version == 0) return {};
-  if (!channel.is_ordering()) return fail(Code::unreachable, "this orderer is not active on the channel");
-  const std::vector<std::string> outdated = channel.outdated_nodes(next, version);
-  if (outdated.empty()) return {};
-  return fail(Code::bad_request, "{} while these nodes are outdated or unreachable: {}; upgrade and start them first",
-              restriction, fmt::join(outdated, ", "));
-}
-
 // An orderer that replaced one of Fabric's may have Fabric's peers, which an unprepared channel could stop.
 Result<void> check_channel_after_handover(const ChannelConfig& config) {
   if (config.has_capability(kFabricRulesCapability) && config.has_capability(kFabricPeersCapability)) return {};
@@ -151,7 +139,6 @@ Result<std::string> Orderer::admit(const OrderedChannel& channel, const ChannelC
   if (!admissible)
     return fail(Code::bad_request, "error applying config update to existing channel '{}': {}", config.id,
                 admissible.error().text);
-  TRY(check_node_versions(channel, config, **next));
   const auto keeps_quorum = check_quorum_after_update(config, **next, {channel.voters(), channel.non_voters()},
                                                       payload.channel.extension == kForcedUpdate);
   if (!keeps_quorum && !channel.is_ordering())

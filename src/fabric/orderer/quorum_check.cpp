@@ -11,7 +11,7 @@
 namespace hanse::fabric {
 
 Result<void> check_quorum_after_update(const ChannelConfig& current, const ChannelConfig& next,
-                                       const ConsenterStates& states, bool is_forced) {
+                                       const ConsenterStates& states, bool accepts_outage) {
   const auto key = &ConsenterEntry::vote_key;
   if (std::ranges::is_permutation(current.consenters, next.consenters, {}, key, key)) return {};
   std::vector<std::string> missing;
@@ -19,7 +19,7 @@ Result<void> check_quorum_after_update(const ChannelConfig& current, const Chann
     if (std::ranges::count(current.consenters, one.vote_key, key) == 0) continue;
     if (std::ranges::count(states.non_voting, one.vote_key) > 0)
       missing.push_back(printable(one.address) + " is non-voting");
-    else if (!is_forced && std::ranges::count(states.voting, one.vote_key) == 0)
+    else if (!accepts_outage && std::ranges::count(states.voting, one.vote_key) == 0)
       missing.push_back(printable(one.address) + " is unreachable");
   }
   const std::uint64_t quorum = quorum_weight(next.consensus, next.consenters.size());

@@ -21,6 +21,6 @@ struct ConsenterStates {
 // A forced update may also count on unreachable consenters, which their operators can start. It may not count on a
 // non-voting one, which can recover only while the others are a quorum.
 Result<void> check_quorum_after_update(const ChannelConfig& current, const ChannelConfig& next,
-                                       const ConsenterStates& states, bool is_forced);
+                                       const ConsenterStates& states, bool accepts_outage);
 
 }  // namespace hanse::fabric

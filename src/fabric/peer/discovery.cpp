@@ -14,8 +14,6 @@ constexpr std::size_t kContactsMax = 1000, kOthersMax = 200, kAddressBytesMax = 
 constexpr auto kPeerMessage = static_cast<HeaderType>(100);  // Fabric does not use this type.
 constexpr TimeMs kForgetAfterMs = 600'000;
 
-// Fabric's peers accept any consenter key and have Fabric's validation rules, but reject SM3.
-constexpr std::uint32_t kVersionOfFabricPeers = 2;
 
 }  // namespace
 
@@ -43,7 +41,7 @@ void PeerDiscovery::refresh_fabric_peers() {
     const auto client = context_.dialer.client(is_inside ? peer.internal_address : peer.address, authorities_);
     if (!client) continue;
     PeerStatus status{
-        .address = peer.address, .height = peer.properties.ledger_height, .protocol_version = kVersionOfFabricPeers};
+        .address = peer.address, .height = peer.properties.ledger_height};
     for (const auto& [name, version] : peer.properties.chaincodes) {
       const auto defined = state_.definitions->chaincodes.find(name);
       if (defined != state_.definitions->chaincodes.end() &&

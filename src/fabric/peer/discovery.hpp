@@ -29,7 +29,7 @@ struct PeerStatus {
   std::vector<std::string> chaincodes, others;
   bool waits = false;  // In a request, tells the receiver to reach `height` before it responds.
   std::uint32_t protocol_version = 0;
-  std::string commit_hash;  // Of block `height` - 1. Nodes before protocol version 2 send none.
+  std::string commit_hash;  // Of block `height` - 1.
   OrdererLink orderer_link = OrdererLink::none;
   std::string internal_address = {};  // Sent only to peers of the sender's organisation.
   bool reads_as_couchdb = false;

@@ -72,7 +72,6 @@ struct Service::Impl {
   void join_waiting();
   void update_marks();
   void update_client_trust();
-  std::vector<std::string> outdated_peers(const std::string& channel_id, std::uint32_t version) const;
   OpenStores open_stores() const;
   ChannelProblems find_problems() const;
   void poll();
@@ -159,7 +158,6 @@ Result<void> Service::Impl::start_orderer() {
                                  {own.signer, own.by_tls},
                                  settings.files.role_folder(node::kOrdererRole),
                                  settings.orderer->requires_client_auth,
-                                 std::bind_front(&Impl::outdated_peers, this),
                                  settings.files.left_folder()});
   TRY(listen(GrpcPort::orderer, {settings.listen_host, settings.orderer->port}, own.server_tls, orderer->methods()));
   if (settings.orderer->requires_client_auth) orderer_trust.emplace(own, service.log);
@@ -287,15 +285,6 @@ void Service::Impl::update_client_trust() {
       configs.push_back(channel->onboarding_config() ? channel->onboarding_config() : channel->config());
     orderer_trust->update(*servers.at(GrpcPort::orderer), std::move(configs));
   }
-}
-
-std::vector<std::string> Service::Impl::outdated_peers(const std::string& channel_id, std::uint32_t version) const {
-  const PeerChannel* channel = peer ? peer->find(channel_id) : nullptr;
-  if (!channel) return {};
-  std::vector<std::string> addresses;
-  for (const RemotePeer& one : channel->discovery().alive())
-    if (one.status.protocol_version < version) addresses.push_back(one.status.address);
-  return addresses;
 }
 
 OpenStores Service::Impl::open_stores() const {

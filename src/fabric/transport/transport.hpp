@@ -18,9 +18,7 @@ using net::GrpcStreamPtr;
 
 std::int64_t wall_ms();
 
-// Nodes announce this number to each other. A node that announces none has version 0. Version 1 accepts configurations
-// in which a consenter's TLS key is not P-256. Version 2 has Fabric's validation rules. Version 3 accepts SM3 MSPs.
-// Version 4 orders channels for Fabric's own peers.
+// Nodes announce this number. Release 0.4.0 rejects some configuration updates while a node announces a lower one.
 inline constexpr std::uint32_t kProtocolVersion = 4;
 
 // Verifies the signatures that arrive in one iteration of the loop as a batch. Callbacks run later, in request order.

@@ -87,7 +87,7 @@ Result<Bytes> GroupArchiver::request_blocks(BlockNumber last, const std::stop_to
   responded_.wait_for(lock, stop, kOldBlocksTimeout, [this] { return response_.has_value(); });
   awaited_.reset();
   if (!response_)
-    return fail(Code::timeout, "member {} did not respond; it may run an older version", short_id(member));
+    return fail(Code::timeout, "member {} did not respond", short_id(member));
   return std::move(*response_);
 }
 

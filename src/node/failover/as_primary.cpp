@@ -92,8 +92,7 @@ void Pair::Impl::handle_input(Asked& asked) {
   }
   if (standby) lose_standby("the standby restarted replication");
   if (standby || follow.copy == 0) return refuse("still removing the previous standby from etcd");
-  has_older_standby = !follow.keeps_tries.has_value();
-  replicator->begin(asked.channel, follow.copy, follow.keeps_tries.value_or(false), follow.holdings);
+  replicator->begin(asked.channel, follow.copy, follow.keeps_tries, follow.holdings);
   copy_reason = replicator->copy_reason();
   if (copy_reason.empty()) {
     log.info("sending the standby the writes that it has missed");

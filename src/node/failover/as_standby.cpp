@@ -211,8 +211,7 @@ Result<void> Pair::Impl::begin_copy(const Rows& first) {
   const Lineage primary = first.lineage.value_or(Lineage());
   const auto attached = first.attached.value_or(std::vector<std::string>());
   TRY(set_aside(primary, attached));
-  copy_reason =
-      first.copy_reason.empty() ? "the primary runs an older release" : printable(first.copy_reason.substr(0, 500));
+  copy_reason = printable(first.copy_reason.substr(0, 500));
   log.info("copying all databases from {}, because {}", known.row->primary, copy_reason);
   testimonies.clear();
   TRY(write_group_histories(primary, StoreMark::State::incomplete));

@@ -42,7 +42,7 @@ Holdings Pair::Impl::holdings() const {
   for (const auto& [name, history] : own.databases) {
     if (auto position = last_position(name, history)) found.written.push_back(std::move(*position));
     else if (stores.contains(name) || has_replicated_rows(*store_of(name)).value_or(true))
-      return {.copy_reason = fmt::format("the standby's database of {} is restored or from an older release", name)};
+      return {.copy_reason = fmt::format("the standby's database of {} has no recorded history", name)};
   }
   return found;
 }

@@ -3,7 +3,6 @@
 #include "node/failover/election.hpp"
 
 #include "base/plant.hpp"
-#include "protocol/ports/released_messages.hpp"
 
 namespace hanse::failover {
 namespace {
@@ -38,8 +37,9 @@ Decision decide(const Candidate& candidate, const std::optional<PairRow>& row) {
       return wait_because(fmt::format("primary {} has diverged from the local database of {}", row->primary, group));
   if (!row || row->term < term)
     return wait_because(fmt::format(
-        "{} or was restored, or [failover] key has changed: etcd is at term {}, but this process is at term {}",
-        released::kEtcdLostData, row ? row->term : 0, term));
+        "etcd has lost its data or was restored, or [failover] key has changed: etcd is at term {}, but this process "
+        "is at term {}",
+        row ? row->term : 0, term));
   if (candidate.lost_copy != 0 && row->standby == candidate.lost_copy) return claim(candidate, *row, term);
   if (PLANTED(standby_counts_after_restart) && row->standby != 0) return claim(candidate, *row, term);
 

@@ -19,7 +19,7 @@ struct PairRow {
   std::uint64_t standby = 0;                     // The ID of the copy that is in sync, or 0.
   std::map<std::string, std::uint64_t> holders;  // For each group, the ID of the database with all the node's votes.
   std::uint64_t pair = 0;                        // The first primary's `life`. It changes if the pair is created again.
-  ProgressReport progress = {};                  // As of the last change. Older releases drop it.
+  ProgressReport progress = {};                  // As of the last change.
   bool operator==(const PairRow&) const = default;
 };
 

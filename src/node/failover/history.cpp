@@ -87,7 +87,7 @@ Loss loss_of(const std::string& database, const Lineage& standby, const Lineage&
   // The last batches may have been confirmed without the standby's knowledge, and a promoted primary may lack them.
   const bool is_promoted = primary.generation > standby.generation;
   if (own == nullptr || !own->is_known()) return is_promoted ? Loss::confirmed : Loss::unconfirmed;
-  if (other == nullptr) return Loss::confirmed;  // The primary has gone back to an older release.
+  if (other == nullptr) return Loss::confirmed;
   const auto is_kept = [&](std::uint64_t batch) {
     const auto position = position_of(database, *own, batch);
     return !position || has_reached(*other, *position);

@@ -67,16 +67,8 @@ struct LoadedPair {
       link.frames.service.serve = std::bind_front(&LoadedPair::deliver, this, link.dialed.get());
     }
   }
-  // An older release neither sends nor reads `keeps_tries`, `holdings` and Alive.
   void deliver(site::Endpoint* to, const port::Head& head, BytesView body, port::RawReply reply) {
     Bytes message = to_bytes(body);
-    if (has_older_release && head.request == ReplicationWire::index_of<Alive>()) return;
-    if (has_older_release && head.request == ReplicationWire::index_of<Follow>()) {
-      Follow follow = tars::decode<Follow>(body).value();
-      follow.keeps_tries.reset();
-      follow.holdings.reset();
-      message = tars::encode(follow);
-    }
     if (head.request == ReplicationWire::index_of<Rows>()) {
       const Rows rows = tars::decode<Rows>(body).value();
       for (const Row& row : rows.rows) checkpoint_row_count += ledger::is_checkpoint_row(row.key, !row.value) ? 1 : 0;
@@ -163,7 +155,7 @@ struct LoadedPair {
   Revision etcd;
   std::uint64_t disk_bytes = 0;
   std::size_t log_bytes = 0;
-  bool has_older_release = false, loses_next_batch = false, holds_rows = false;
+  bool loses_next_batch = false, holds_rows = false;
   std::optional<int> messages_until_cut;  // Later rows are lost. It is negative once that has happened.
   int checkpoint_row_count = 0, warm_start_count = 0, range_count = 0;
   std::array<std::optional<LoadedProcess>, 2> processes;
@@ -351,22 +343,6 @@ TEST(CatchUp, LosesNothingIfThePrimaryDiesAfterAnyMessage) {
     ++wait_count;
   }
   EXPECT_GT(wait_count, 8);
-}
-
-TEST(OwnTries, AreNotKeptWithAnOlderRelease) {
-  LoadedPair pair;
-  pair.has_older_release = true;
-  pair.start_both();
-  EXPECT_TRUE(pair.processes[0]->pair->has_older_standby());
-  EXPECT_FALSE(pair.processes[0]->pair->has_warm_standby());
-  for (int block = 0; block < 20; ++block) pair.append(0, "g", 30);
-  pair.run(200);
-  const Bytes record = key_of(ledger::Tag::saved_tries);
-  EXPECT_EQ(pair.disks[1]["g"]->get(record).value(), pair.disks[0]["g"]->get(record).value());
-  pair.crash(0);
-  pair.run(500);
-  EXPECT_EQ(pair.ledger_of(1, "g").view()->tries().value().root, pair.states.at("g").root());
-  EXPECT_EQ(pair.warm_start_count, 0);
 }
 
 TEST(OwnTries, EndTheCopyIfTheStateDoesNotMatchItsRoot) {

@@ -16,7 +16,6 @@ struct StoreMark {
   State state = State::own;
   std::uint64_t pair = 0;    // That primary's PairRow::pair.
   bool is_founders = false;  // Which process chose `id`. The ID is invalid in the other process's directory.
-  // Older releases drop the following members whenever they lead or copy, so a stored history is never outdated.
   std::uint64_t generation = 0;  // See Lineage.
   std::vector<Timeline> timelines = {};
   std::optional<Testimony> objection = {};  // Why the process was last found to be stale.

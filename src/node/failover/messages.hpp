@@ -35,11 +35,11 @@ struct Holdings {
 struct Follow : CopyMessage {             // from the standby
   std::uint64_t primary = 0;              // The PairRow::life that the standby read from etcd.
   std::string identity;                   // The storage format, groups and node keys. Both sides must match.
-  std::optional<bool> keeps_tries = {};   // The standby can write its own checkpoints. Older releases omit this.
-  std::optional<Holdings> holdings = {};  // Older releases omit and ignore this.
+  bool keeps_tries = false;  // The standby can write its own checkpoints.
+  Holdings holdings = {};
   static void fields(auto& self, auto&& field) {
     field(1, self.copy), field(2, self.primary), field(3, self.identity);
-    field(4, self.keeps_tries);
+    field(4, tars::required(self.keeps_tries));
     field(5, self.holdings);
   }
 };
@@ -59,12 +59,12 @@ struct Rows : CopyMessage {
   bool completes = false;                            // True for the last message of a transfer or catch-up.
   std::uint64_t forgotten_below = 0;                 // See KvStore::forgotten_below().
   std::optional<std::vector<std::string>> attached;  // Only in the first message, and only if there are any.
-  std::optional<WriteCount> count;                   // The database's. Older releases omit this and the next.
+  std::optional<WriteCount> count;                   // The database's.
   std::optional<Lineage> lineage;                    // Only in the first message.
   // Only with `completes`. If true, later batches lack the checkpoints of tries that the standby has by then.
   std::optional<bool> omits_checkpoints;
   bool catches_up = false;  // Only in the first message: the batches after Follow::holdings come instead of ranges.
-  std::string copy_reason;  // Only in the first message of a full transfer. Older releases omit this.
+  std::string copy_reason;  // Only in the first message of a full transfer.
   static void fields(auto& self, auto&& field) {
     field(1, self.copy), field(2, self.sequence), field(3, self.store), field(4, self.rows), field(5, self.range);
     field(6, self.completes), field(7, self.forgotten_below), field(8, self.attached);
@@ -112,7 +112,7 @@ struct OfferedSetting {
 
 using Fingerprints = std::vector<std::pair<std::string, std::string>>;  // The description and digest of each file.
 
-// All shared settings of the sender, which may have either role. Older releases ignore this message.
+// All shared settings of the sender, which may have either role.
 struct SettingsOffer {
   static constexpr port::Delivery kDelivery{.is_ordered = true};  // It arrives before the rows that are sent after it.
   bool is_primary = false;
@@ -128,13 +128,12 @@ struct SettingsOffer {
   }
 };
 
-// Sent on the dialed link when it opens, and before each Follow. Older releases ignore this message.
+// Sent on the dialed link when it opens, and before each Follow.
 struct Testify : Testimony {
   static constexpr port::Delivery kDelivery{.is_ordered = true};
 };
 
-// From either side: the sender is still working on this copy (pulse.hpp). It overtakes queued rows. Older releases
-// ignore this message.
+// From either side: the sender is still working on this copy (pulse.hpp). It overtakes queued rows.
 struct Alive {
   std::uint64_t copy = 0;
   static void fields(auto& self, auto&& field) { field(1, self.copy); }

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
 #include "node/failover/pair_private.hpp"
-#include "protocol/ports/released_messages.hpp"
 
 namespace hanse::failover {
 namespace {
@@ -161,7 +160,7 @@ void Pair::Impl::handle_input(Result<Revision>& answer) {
   etcd_went_back = answer && role == Role::primary && answer->number < known.number;
   std::optional<Error> error;
   if (!answer) error = explain_etcd_error(answer.error(), false);
-  if (etcd_went_back) error = Error{Code::corrupt, fmt::format("{} or was restored", released::kEtcdLostData)};
+  if (etcd_went_back) error = Error{Code::corrupt, "etcd has lost its data or was restored"};
   if (error && (!etcd_error || etcd_error->text != error->text)) log.warn("{}", error->text);
   if (!error && etcd_error) log.info("etcd is available again");
   etcd_error = std::move(error);
@@ -285,8 +284,6 @@ std::unique_ptr<kv::KvStore> Pair::store(const std::string& group) {
 }
 
 std::unique_ptr<ledger::TrieRows> Pair::take_tries(const std::string& group) { return impl_->tries.take(group); }
-
-bool Pair::has_older_standby() const { return impl_->has_older_standby; }
 
 bool Pair::has_warm_standby() const {
   const Replicator::Status status = impl_->replicator->status();

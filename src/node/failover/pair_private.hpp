@@ -176,7 +176,7 @@ struct Pair::Impl {
 
   // ---- for other threads
   std::atomic<Role> role = Role::starting;
-  std::atomic<bool> must_record = false, has_older_standby = false;
+  std::atomic<bool> must_record = false;
   std::atomic<std::uint64_t> led_term = 0;     // Set when the process becomes primary.
   std::atomic<std::uint64_t> timeline_id = 0;  // Adding 2 gives an unused one.
   mutable std::mutex mutex;

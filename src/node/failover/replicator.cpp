@@ -214,7 +214,7 @@ void Replicator::transmit(const DatabasePtr& database, std::uint64_t number, Row
 }
 
 void Replicator::begin(std::shared_ptr<port::Channel> channel, std::uint64_t copy, bool omits_checkpoints,
-                       const std::optional<Holdings>& holdings) {
+                       const Holdings& holdings) {
   next_store_ = 0;
   next_key_.clear();
   last_ranges_ = {};

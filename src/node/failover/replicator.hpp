@@ -64,7 +64,7 @@ class Replicator : public std::enable_shared_from_this<Replicator> {
 
   // Starts a catch-up if that is possible, and otherwise a full transfer. Requires that no standby counts.
   void begin(std::shared_ptr<port::Channel> channel, std::uint64_t copy, bool omits_checkpoints = false,
-             const std::optional<Holdings>& holdings = {});
+             const Holdings& holdings = {.copy_reason = "the standby has no data"});
   // Sends the next range, or as many missed batches. Returns false if there is no standby, the transfer is complete, or
   // enough is in flight.
   Result<bool> send_range();
@@ -132,7 +132,7 @@ class Replicator : public std::enable_shared_from_this<Replicator> {
   static LogEntry log_entry_for(const Database& database, const kv::WriteBatch& batch, std::uint64_t number);
   // The caller of the remaining functions holds mutex_. `number` is that of the last batch whose effects a message has.
   void add_to_log(const DatabasePtr& database, LogEntry entry);
-  std::optional<std::string> find_obstacle(const std::optional<Holdings>& holdings) const;
+  std::optional<std::string> find_obstacle(const Holdings& holdings) const;
   void send_missed(std::size_t bytes_min);
   bool continue_catch_up();
   void transmit(const DatabasePtr& database, std::uint64_t number, Rows message);

@@ -65,9 +65,8 @@ LogTail Replicator::unacknowledged_tail(const std::string& database, std::size_t
   return log_.tail_of(database, find(database)->acknowledged, bytes_max);
 }
 
-std::optional<std::string> Replicator::find_obstacle(const std::optional<Holdings>& holdings) const {
-  if (!holdings) return "the standby runs an older release";
-  if (auto obstacle = log_.find_obstacle(copy_lineage(), *holdings)) return obstacle;
+std::optional<std::string> Replicator::find_obstacle(const Holdings& holdings) const {
+  if (auto obstacle = log_.find_obstacle(copy_lineage(), holdings)) return obstacle;
   if (!status_.omits_checkpoints && std::ranges::any_of(databases_, &Database::has_tries))
     return "the standby does not keep its own state tries";
   return std::nullopt;

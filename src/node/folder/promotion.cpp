@@ -168,7 +168,7 @@ Result<void> promote(const NodeConfig& config, bool has_votes, const std::functi
     if (!config.failover.port && mark.id == 0)
       return fail(Code::refused, "{} is not part of a failover pair and needs no promotion", place.folder);
     if (!has_votes && !can_fetch_again(place))
-      return fail(Code::refused,
+      return fail(Risk::double_vote,
                   "the group has no quorum without this node, so the node could never resume voting. To resume "
                   "from {}, and lose any newer blocks and votes of this node, add --accept double-vote",
                   place.folder);

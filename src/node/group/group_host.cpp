@@ -44,20 +44,18 @@ ClientWaiters::SubmitReply with_sender(const Transaction& tx, ClientWaiters::Sub
   };
 }
 
-// Rebuilding the tries from a remote store is slow, and so is a takeover by a standby that does not keep its own tries.
-// Checkpoints are frequent in both cases. An older standby cannot be told that a checkpoint is partial.
+// Rebuilding the tries from a remote store is slow, so its checkpoints are frequent.
 std::function<ledger::CheckpointPolicy()> checkpoint_policy(const GroupHostConfig& config,
                                                             const ledger::Ledger& ledger) {
+  if (!config.has_remote_store) return [] { return ledger::CheckpointPolicy(); };
+  constexpr BlockNumber kBlocksRedoneByStandby = 64;  // The node does not vote meanwhile.
+  ledger::CheckpointPolicy policy{.unsaved_bytes_max = config.trie_bytes_max};
+  if (config.has_warm_standby) policy.blocks_max = kBlocksRedoneByStandby;  // The function is set in every pair.
   // Half of a remote store's buffer is left to the blocks. A buffered entry takes up to twice its size.
-  return [&ledger, has_older_standby = config.has_older_standby, is_remote = config.has_remote_store,
-          unsaved_bytes_max = config.trie_bytes_max, half = config.write_buffer_bytes / 2] {
-    constexpr BlockNumber kBlocksRedoneByStandby = 64;  // The node does not vote meanwhile.
-    ledger::CheckpointPolicy policy{.is_atomic = has_older_standby && has_older_standby()};
-    if (!policy.is_atomic && !is_remote) return policy;
-    policy.unsaved_bytes_max = unsaved_bytes_max;
-    if (has_older_standby) policy.blocks_max = kBlocksRedoneByStandby;  // The function is set in every pair.
-    if (!policy.is_atomic) policy.batch_bytes_max = (half - std::min(half, ledger.memory().write_buffer_bytes)) / 2;
-    return policy;
+  return [&ledger, policy, half = config.write_buffer_bytes / 2] {
+    ledger::CheckpointPolicy now = policy;
+    now.batch_bytes_max = (half - std::min(half, ledger.memory().write_buffer_bytes)) / 2;
+    return now;
   };
 }
 

@@ -43,8 +43,7 @@ struct GroupHostConfig {
   std::size_t state_cache_bytes = 0;
   bool has_remote_store = false;
   std::size_t write_buffer_bytes = 0;  // The limit of KvStore::memory().write_buffer_bytes in a remote store.
-  // Both are set in a failover pair, and are called on any thread. See failover::Pair.
-  std::function<bool()> has_older_standby = {};
+  // It is set in a failover pair, and is called on any thread. See failover::Pair.
   std::function<bool()> has_warm_standby = {};
   bool may_be_copy = false;        // As in group::Restored.
   Executors* executors = nullptr;  // of the process, which outlive the host; null: it has none

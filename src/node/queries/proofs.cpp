@@ -5,7 +5,7 @@
 #include "codec/tars.hpp"
 #include "node/queries/node_service.hpp"
 #include "node/queries/state_point.hpp"
-#include "protocol/ports/released_messages.hpp"
+#include "protocol/proof/proof_errors.hpp"
 #include "protocol/proof/verifier.hpp"
 #include "storage/ledger/trie_rows.hpp"
 
@@ -27,9 +27,9 @@ Result<BlockNumber> prove_transaction(const ledger::LedgerView& view, const Hash
                                       proof::TransactionClaim& claim) {
   const auto place = TRY(view.place_of(hash));
   if (!place && view.first_whole() > 1)
-    return fail(Code::not_found, "{}; if this node joined by snapshot, it lacks transactions before block {}",
-                released::kUnknownTransaction, view.first_whole());
-  if (!place) return fail(Code::not_found, "{}", released::kUnknownTransaction);
+    return fail(Error{.code = Code::not_found, .cause = Cause::unknown_hash}, "{}; if this node joined by snapshot, it lacks transactions before block {}",
+                proof::kUnknownTransaction.wording, view.first_whole());
+  if (!place) return fail(Error{.code = Code::not_found, .cause = Cause::unknown_hash}, "{}", proof::kUnknownTransaction.wording);
   const BlockNumber number = place->number;
   const auto header = TRY(view.header(number));
   if (const auto extra = tars::decode<HeaderExtra>(header.header.extra_data); !extra || !extra->transactions_trie)
@@ -38,7 +38,7 @@ Result<BlockNumber> prove_transaction(const ledger::LedgerView& view, const Hash
   const auto receipts = TRY(view.receipts(number));
   claim.index = place->index;
   if (claim.index < transactions.size() && transactions[claim.index].hash != hash)  // the lookup uses a hash prefix
-    return fail(Code::not_found, "{}", released::kUnknownTransaction);
+    return fail(Error{.code = Code::not_found, .cause = Cause::unknown_hash}, "{}", proof::kUnknownTransaction.wording);
   TRY(ledger::prove_transaction(view.config().suite, transactions, receipts, claim));
   if (number < view.genesis_number()) TRY(check_verifiable(view, header.header, claim));
   return number;

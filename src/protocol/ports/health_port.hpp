@@ -59,10 +59,13 @@ struct Problem {
   ProblemKind kind = ProblemKind::halted;
   Severity severity = Severity::warning;
   std::string text, fix;  // a sentence each
+  std::string subject = {};  // Tells problems of one kind apart: the address of a site link, or kRejectedFiles.
   static void fields(auto& self, auto&& field) {
     field(1, self.kind), field(2, self.severity), field(3, self.text), field(4, self.fix);
+    field(5, self.subject);
   }
 };
+inline constexpr const char* kRejectedFiles = "rejected_files";  // A reload failed, and the earlier files stay in force.
 
 struct GetProblems {
   using Reply = std::vector<Problem>;

@@ -78,7 +78,7 @@ class Cluster {
   TimeMs now() const { return now_; }
   Node& operator[](std::size_t i) { return nodes_[i]; }
 
-  // As in a Fabric channel, or on an older release.
+  // As in a Fabric channel.
   void disable_recovery_blocks(std::size_t i) {
     nodes_[i].restored.has_recovery_blocks = false;
     boot(i);

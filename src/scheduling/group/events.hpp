@@ -71,7 +71,7 @@ struct Bodies {                     // gossip of new transactions (`asked` false
   }
 };
 // A StandingRequest with this question ("stopping" in ASCII) announces that its sender is shutting down, and the reply
-// acknowledges the announcement. Older releases send the reply and take no further action.
+// acknowledges the announcement.
 inline constexpr std::uint64_t kShutdownNotice = 0x73746f7070696e67;
 struct StandingRequest {  // of a sealer that lost its votes (Replica::question)
   std::uint64_t question = 0;

@@ -4,7 +4,7 @@
 // an idle group would never reach (docs/internals/pbft.md).
 //
 // The sealer names the height in its status, and the others repeat it in theirs. The blocks are due only while every
-// connected sealer repeats it. Older releases never do, so they are not asked to vote for a block that they reject.
+// connected sealer repeats it. So no sealer is asked to vote for a block that it would reject.
 #pragma once
 
 #include <map>

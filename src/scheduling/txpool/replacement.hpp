@@ -21,7 +21,7 @@ inline void add_replaced(Entry& entry, std::span<const Hash> hashes) {
     if (entry.replaced.size() < kReplacedMax && !has_replaced(entry, hash)) entry.replaced.push_back(hash);
 }
 
-// Clients and nodes of older versions send no history, so their transactions count as new. Clocks are compared only if
+// Clients send no history, so their transactions count as new. Clocks are compared only if
 // neither transaction is known to have replaced the other.
 inline bool is_later_than(const Entry& rival, const Hash& hash, const TxHistory& history) {
   if (has_replaced(rival, hash)) return false;

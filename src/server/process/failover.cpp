@@ -174,7 +174,7 @@ Result<void> Failover::Impl::open_links() {
       if (is_dialed) dialer->set_ready();
       return settings_link.join(other.channel, is_dialed, pair->join(other.channel, is_dialed));
     };
-    return site::LinkSide{{.build = kVersion, .chain_id = config.chain_id}, site::Role::node, link, metrics, log, join};
+    return site::LinkSide{{.chain_id = config.chain_id}, site::Role::node, link, metrics, log, join};
   };
   listener = TRY(site::ServiceListener::start(config.site.listen_host, *config.failover.port, 1, side(false)));
   dialer = std::make_unique<site::NodeDialer>(peer, 1, side(true));
@@ -195,7 +195,7 @@ void Failover::Impl::wait_for_first_role(const site::ProgressExchange& progress)
     if (!port || !link) continue;
     auto started = site::ServiceListener::start(
         own.listen_host, *port, 1,
-        {{.build = kVersion, .chain_id = config.chain_id}, role, *link, unpublished, Log(), {}, {}, progress});
+        {{.chain_id = config.chain_id}, role, *link, unpublished, Log(), {}, {}, progress});
     if (started) listeners.push_back(std::move(*started));
   }
   wait_for(TimeMs{3} * own.link.silence_ms, [&] { return pair->role() != Pair::Role::starting; });

@@ -34,6 +34,7 @@ constexpr const char* kOnlyPresent = AccessFile::kAnyDigest;
 constexpr char kHarmless = '~';
 // The name of an entry whose value is a message.
 constexpr const char* kLoadError = "load error";
+constexpr std::string_view kUnfitStandby = "the standby cannot take over safely: ";
 constexpr std::string_view kGroupPrefix = "group ";
 constexpr const char* kHowToCopy = "docs/operate/high-availability.md#change-configuration-or-certificates";
 

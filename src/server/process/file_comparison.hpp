@@ -18,9 +18,6 @@
 
 namespace hanse::node {
 
-// Starts the text of each error. Problems have no code that tells these from the errors of etcd.
-inline constexpr std::string_view kUnfitStandby = "the standby cannot take over safely: ";
-
 // Returns the files that decide who may connect, as the process would have them after a reload. An invalid policy
 // leaves `in_force` in place.
 std::vector<AccessFile> read_access_files(const NodeConfig& config, const auth::PolicyFiles& in_force);
@@ -31,7 +28,7 @@ class FileComparison {
 
   explicit FileComparison(std::string folder) : folder_(std::move(folder)) {}
 
-  void receive(failover::Fingerprints other) { other_ = std::move(other); }   // An older release sends none.
+  void receive(failover::Fingerprints other) { other_ = std::move(other); }
   void set_load_error(std::string error) { load_error_ = std::move(error); }  // Empty unless this is a standby.
   // Reads the files and compares them. Without a link it reports nothing, because the other's files may have changed.
   void update(TimeMs now_ms, bool is_primary, bool is_linked);

@@ -171,10 +171,7 @@ Result<void> GroupSlot::start(const NodeConfig& config, const GroupFolder& group
   memory_ = memory;
   const std::string data_folder = config.storage == StorageEngine::memory ? "" : group.data_folder;
   of_host.executors = executors;
-  if (pair) {
-    of_host.has_older_standby = [pair] { return pair->has_older_standby(); };
-    of_host.has_warm_standby = [pair] { return pair->has_warm_standby(); };
-  }
+  if (pair) of_host.has_warm_standby = [pair] { return pair->has_warm_standby(); };
   of_host.may_be_copy = pair == nullptr && !data_folder.empty() && may_be_copy(data_folder);
   const StorePlace place = place_of(config, group, of_host.genesis, of_host.key.public_key, memory.store);
   auto host = TRY(data_folder.empty() ? GroupHost::open(of_host, kv::open_memory(), runtime_, metrics_, log_)

@@ -87,7 +87,7 @@ struct NodeProcess::Impl {
   std::optional<NodeAccess> access;       // It outlives every reply to a client.
   std::optional<Executors> executors;
   std::optional<SitePorts> site_ports;
-  site::Hello hello{.build = kVersion, .handles_access = true};  // to its services
+  site::Hello hello;  // to its services
   Threads threads;
   std::unique_ptr<Failover> failover;       // null: it has no standby
   std::unique_ptr<fabric::Service> fabric;  // null: it has no fabric.ini

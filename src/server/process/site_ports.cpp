@@ -62,7 +62,7 @@ Result<void> SitePorts::listen_for_gateways(const site::Hello& hello, site::Gate
     gateway_hub_ = &hub;
   }
   return listen(Role::gateway, *config_.site.gateway_port, 1, hello,
-                [&hub](const site::Peer& peer) { return hub.join(peer.channel, peer.hello.follows_groups); });
+                [&hub](const site::Peer& peer) { return hub.join(peer.channel); });
 }
 
 Result<void> SitePorts::listen_for_rpc(const site::Hello& hello, site::RpcOffer offer, site::ClientAccess access) {
@@ -73,11 +73,7 @@ Result<void> SitePorts::listen_for_rpc(const site::Hello& hello, site::RpcOffer 
   rpc_hub_->set_client_access(std::move(access));
   TRY(read_client_tls());
   return listen(Role::rpc, *config_.site.rpc_port, std::clamp<std::size_t>(core_count() / 4, 2, 8), hello,
-                [this](const site::Peer& peer) {
-                  return rpc_hub_->join(peer.channel, peer.name,
-                                        peer.hello.follows_groups ? std::nullopt : std::optional(peer.groups_told),
-                                        peer.hello.handles_access);
-                });
+                [this](const site::Peer& peer) { return rpc_hub_->join(peer.channel, peer.name); });
 }
 
 Result<void> SitePorts::listen_for_executors(const site::Hello& hello, Executors& executors) {

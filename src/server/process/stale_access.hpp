@@ -7,7 +7,7 @@
 // entries, it refuses whomever those files govern. An entry is dropped when the process's file matches the recorded
 // digest, when both processes have the same file again, or when the operator deletes the record.
 //
-// A primary of an older release sends no such digests, so nothing is recorded. problem() and refusal() are thread-safe.
+// problem() and refusal() are thread-safe.
 // Call the other functions on the main thread.
 #pragma once
 

@@ -117,12 +117,12 @@ void apply_takeover_settings(NodeConfig& settings) {
   settings.rpc.allowed = read->rpc.allowed;
 }
 
-void TakeoverCheck::update(const NodeConfig& settings, TimeMs steady_ms, bool is_forced) {
-  if (!is_forced && updated_ms_ && steady_ms - *updated_ms_ < kTakeoverCheckEveryMs) return;
+void TakeoverCheck::update(const NodeConfig& settings, TimeMs steady_ms, bool checks_now) {
+  if (!checks_now && updated_ms_ && steady_ms - *updated_ms_ < kTakeoverCheckEveryMs) return;
   updated_ms_ = steady_ms;
   const NodeConfig config = settings_for_takeover(settings);
   Files files = read_takeover_files(config);
-  if (!is_forced && error_.empty() && files == usable_) return;
+  if (!checks_now && error_.empty() && files == usable_) return;
   const auto loaded = load_takeover_files(config);
   auto certificates = certificates_of(config);
   if (loaded && files == read_takeover_files(config)) usable_ = std::move(files);

@@ -23,7 +23,7 @@ void apply_takeover_settings(NodeConfig& settings);
 class TakeoverCheck {
  public:
   // Unless it is forced, it reads the files at most once a second.
-  void update(const NodeConfig& settings, TimeMs steady_ms, bool is_forced);
+  void update(const NodeConfig& settings, TimeMs steady_ms, bool checks_now);
   // Puts back each certificate and key that no longer form a pair, and keeps the damaged file as NAME.damaged. It does
   // not recreate a deleted file, or touch a link or a file outside the node's directory.
   void repair(const NodeConfig& settings, const Log& log) const;

@@ -2,11 +2,13 @@
 // Copyright the Hanse authors
 #include "services/light/upstream_answer.hpp"
 
+#include <charconv>
+
 #include <simdjson.h>
 
 #include "base/hex.hpp"
 #include "codec/json_document.hpp"
-#include "protocol/ports/released_messages.hpp"
+#include "protocol/proof/proof_errors.hpp"
 #include "protocol/status.hpp"
 
 namespace hanse::light {
@@ -75,12 +77,28 @@ Result<rpc::Outcome> read_outcome(std::string_view body) {
   std::int64_t code = 0;
   reader.require(reader.root["error"]["code"].get(code) == simdjson::SUCCESS && std::in_range<int>(code));
   const std::string message(reader.text(reader.root["error"]["message"]).substr(0, kMessageBytesMax));
-  return reader.finish(rpc::Outcome(rpc::refuse(static_cast<int>(code), message)), "JSON-RPC");
+  rpc::RpcError refusal{static_cast<int>(code), message, {}};
+  if (simdjson::dom::object data; reader.root["error"]["data"].get(data) == simdjson::SUCCESS)
+    refusal.data = simdjson::minify(data).substr(0, kMessageBytesMax);
+  return reader.finish(rpc::Outcome(std::unexpected(std::move(refusal))), "JSON-RPC");
 }
 
 Error error_of(const rpc::RpcError& refusal) {
-  Error error = released::error_from_rpc(refusal.code, refusal.message);
-  if (released::is_unknown_hash(refusal.message)) error.code = Code::not_found;
+  Error error{.code = Code::refused, .text = refusal.message, .rpc_code = refusal.code};
+  const AnswerReader data(refusal.data);
+  std::string_view name;
+  const bool is_named = data.root["cause"].get(name) == simdjson::SUCCESS;
+  for (const proof::NamedCause& one : proof::kNamedCauses)
+    if (is_named ? one.name == name : error.text.contains(one.wording)) error.cause = one.cause;
+  if (error.cause == Cause::unknown_hash) error.code = Code::not_found;
+  if (error.cause != Cause::too_many_epochs) return error;
+  if (is_named) {
+    std::ignore = data.root["block"].get(error.block_number);
+  } else {
+    const std::size_t at = error.text.find(proof::kTooManyEpochs.wording) + proof::kTooManyEpochs.wording.size();
+    std::from_chars(error.text.data() + at, error.text.data() + error.text.size(), error.block_number);
+  }
+  if (error.block_number <= 0) error.cause = Cause::unspecified;
   return error;
 }
 

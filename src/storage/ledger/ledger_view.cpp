@@ -4,7 +4,7 @@
 
 #include "codec/tars.hpp"
 #include "protocol/ethereum/ethereum_header.hpp"
-#include "protocol/ports/released_messages.hpp"
+#include "protocol/proof/proof_errors.hpp"
 #include "storage/commitment/cached_state.hpp"
 #include "storage/ledger/trie_rows.hpp"
 
@@ -72,7 +72,7 @@ Result<Hash> LedgerView::web3_hash(BlockNumber number) const {
 
 Result<BlockNumber> LedgerView::number_of(const Hash& header_hash) const {
   const auto value = TRY(snapshot_->get(key_of(Tag::block_number, header_hash)));
-  if (!value || value->size() != 8) return fail(Code::not_found, "{}", released::kUnknownBlock);
+  if (!value || value->size() != 8) return fail(Error{.code = Code::not_found, .cause = Cause::unknown_hash}, "{}", proof::kUnknownBlock.wording);
   return read_be<BlockNumber>(value->data());
 }
 

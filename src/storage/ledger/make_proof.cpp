@@ -5,7 +5,7 @@
 #include "codec/tars.hpp"
 #include "protocol/ethereum/bloom.hpp"
 #include "protocol/ethereum/imported_block.hpp"
-#include "protocol/ports/released_messages.hpp"
+#include "protocol/proof/proof_errors.hpp"
 #include "storage/commitment/list_trie.hpp"
 #include "storage/ledger/state_history.hpp"
 #include "storage/ledger/trie_rows.hpp"
@@ -38,8 +38,8 @@ Result<void> prove(const commitment::Trie& tries, const state::StateReader& stat
 
 Result<proof::SignedHeader> signed_header(const LedgerView& view, BlockNumber number) {
   if (number >= 0 && number <= view.genesis_number())
-    return fail(Code::not_supported, "{}, which is unsigned; proofs are available from block {} onwards",
-                released::kChainAtGenesis, view.genesis_number() + 1);
+    return fail(Error{.code = Code::not_supported, .cause = Cause::chain_at_genesis}, "{}, which is unsigned; proofs are available from block {} onwards",
+                proof::kChainAtGenesis.wording, view.genesis_number() + 1);
   const auto header = TRY(view.header(number));
   auto certificate = TRY(view.certificate(number));
   return proof::SignedHeader{header_message(header.header), certificate.view, std::move(certificate.signatures)};
@@ -67,10 +67,10 @@ Result<std::vector<proof::EpochEnd>> epoch_ends(const LedgerView& view, Epoch fi
     auto header = TRY(signed_header(view, last));
     bytes += row.size() + header.header.size() + header.signatures.size() * 150;
     if (bytes > kEpochBytesMax)
-      return fail(Code::too_large,
+      return fail(Error{.code = Code::too_large, .cause = Cause::too_many_epochs, .block_number = last},
                   "cannot return all membership changes; there are {}{} first (epoch {}), then repeat the request "
                   "starting from that epoch",
-                  released::kTooManyEpochs, last, reached);
+                  proof::kTooManyEpochs.wording, last, reached);
     ends.push_back({std::move(header), to_bytes(row)});
     reached = config->epoch;
     return {};

@@ -149,9 +149,7 @@ void TrieRows::add_nodes(kv::WriteBatch& batch, BlockNumber number, const commit
   // A checkpoint advances twice as fast as blocks change nodes, so it ends before the cache fills up with dirty nodes.
   std::size_t step_bytes = step_bytes_min_;
   for (const auto& written : diff.nodes) step_bytes += 2 * written.node->lines() * commitment::kLineBytes;
-  if (policy.is_atomic) {
-    step_bytes += policy.unsaved_bytes_max.value_or(0);
-  } else if (policy.batch_bytes_max && cache_->unsaved_bytes() <= urgent_bytes_) {
+  if (policy.batch_bytes_max && cache_->unsaved_bytes() <= urgent_bytes_) {
     const std::size_t room = *policy.batch_bytes_max - std::min(*policy.batch_bytes_max, batch.bytes());
     step_bytes = std::clamp(room, step_bytes_min_, step_bytes);
   }
@@ -182,7 +180,7 @@ void TrieRows::save(kv::WriteBatch& batch, BlockNumber number) {
 
 bool TrieRows::save_part(kv::WriteBatch& batch, BlockNumber number) {
   const CheckpointPolicy policy = policy_();
-  const auto bytes_max = policy.is_atomic ? policy.unsaved_bytes_max : policy.batch_bytes_max;
+  const auto bytes_max = policy.batch_bytes_max;
   if (!bytes_max) {
     save(batch, number);
     return true;

@@ -46,8 +46,6 @@ commitment::FindNode stored_nodes(Suite suite, const Rows& rows) {
 struct CheckpointPolicy {
   std::optional<BlockNumber> blocks_max = {};         // A checkpoint starts after this many blocks.
   std::optional<std::size_t> unsaved_bytes_max = {};  // A checkpoint starts once more than this is unsaved.
-  // Writes a checkpoint in one batch, unless more than `unsaved_bytes_max` piled up under an earlier policy.
-  bool is_atomic = false;
   // How much the database can take now. A checkpoint then slows down, for as long as the cache has room.
   std::optional<std::size_t> batch_bytes_max = {};
 };

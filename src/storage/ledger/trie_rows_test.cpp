@@ -102,17 +102,6 @@ TEST(TrieCheckpoint, IsCompletedByACleanShutdown) {
   chain.expect_complete(chain.ledger->view()->tries().value());
 }
 
-TEST(TrieCheckpoint, IsNeverPartialWhenItMustBeAtomic) {
-  TrieLedger chain(1, 300, 1u << 20);
-  chain.ledger->set_checkpoint_policy(
-      [] { return CheckpointPolicy{.unsaved_bytes_max = 64U << 10, .is_atomic = true}; });
-  for (int block = 0; block < 150; ++block) {
-    chain.append(10);
-    ASSERT_FALSE(chain.saved().partial);
-  }
-  EXPECT_GT(chain.saved().number, 0);
-}
-
 TEST(TrieCheckpoint, WritesNoMoreThanTheDatabaseCanTake) {
   constexpr std::size_t kCacheBytes = 4U << 20, kStepBytes = kCacheBytes / 64;
   TrieLedger chain(4, 1'000, kCacheBytes);

@@ -122,6 +122,7 @@ async function submit(): Promise<void> {
     @close="isConfirming = false">
     <p class="note warning">{{ descriptionOf(task.name) }}</p>
     <p v-if="fields.force" class="note error">{{ labelOf('force') }}</p>
+    <p v-if="fields.lose_history" class="note error">{{ labelOf('lose_history') }}</p>
     <SameAs :command="confirmedCommand" is-open />
     <div class="row">
       <NButton type="primary" :disabled="!isConfirming" @click="action.run(start)">{{ t('Confirm', '确认') }}</NButton>

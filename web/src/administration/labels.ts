@@ -61,6 +61,10 @@ const LABELS: Record<string, { label: Text; hint?: Text | string; isAdvanced?: b
   init_required: { label: ['Require a call to Init', '要求先调用 Init'], isAdvanced: true },
   key_id: { label: ['Key ID', '密钥 ID'], hint: ['Default: all credentials', '默认为全部凭据'] },
   log_only: { label: ['Only log the requests that would be denied', '仅记录将被拒绝的请求'] },
+  lose_history: {
+    label: ['Proceed even if no remaining member has the old blocks', '即使其余成员都没有历史区块也继续执行'],
+    isAdvanced: true,
+  },
   method: { label: ['JSON-RPC method', 'JSON-RPC 方法'], hint: 'eth_sendRawTransaction' },
   msp_id: { label: ['MSP ID', 'MSP ID'], hint: 'Org5MSP' },
   native: {
@@ -125,7 +129,6 @@ const LABELS: Record<string, { label: Text; hint?: Text | string; isAdvanced?: b
   sm: { label: ['Use SM2 and SM3', '使用国密算法（SM2、SM3）'] },
   snapshot: { label: ['Sync from a state snapshot', '从状态快照同步'] },
   sort_by: { label: ['Sort by', '排序依据'] },
-  state_root: { label: ['State root', '状态根'], isAdvanced: true },
   tls_ca_certificate: { label: ['TLS CA certificate (PEM)', 'TLS CA 证书（PEM）'] },
   to_block: { label: ['Last block', '结束区块'], hint: ['Default: the latest', '默认为最新区块'] },
   top: { label: ['Number of accounts', '账户数量'] },
@@ -153,8 +156,6 @@ const CHOICES: Record<string, Text> = {
   pbft: ['PBFT: tolerates Byzantine nodes', 'PBFT：容忍拜占庭节点'],
   raft: ['Raft: tolerates only crashes', 'Raft：仅容忍宕机'],
   rpbft: ['rPBFT: rotates the sealers', 'rPBFT：轮换共识节点'],
-  trie: ['State trie, for proofs and snapshots', '状态树：支持证明和快照'],
-  'write-set': ['Write set, for older releases', '写集：兼容旧版本'],
   gas: ['Gas', 'Gas'],
   transactions: ['Transactions', '交易数'],
   sent_bytes: ['Traffic', '流量'],

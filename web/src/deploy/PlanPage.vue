@@ -18,7 +18,7 @@ import type { Goal } from './types';
 import { term } from './words';
 
 const goal = ref<Goal>('apply'),
-  force = ref(false),
+  accept = ref<string[]>([]),
   review = shallowRef<Review>();
 const planning = useAction(),
   starting = useAction();
@@ -27,6 +27,12 @@ const goals = computed(() => [
   ['apply', t('Apply the file; running processes keep their release', '应用部署文件（运行中的进程保持当前版本）')],
   ['upgrade', t('Upgrade every process to the file’s release', '将所有进程升级到文件中的版本')],
   ['rollback', t('Roll back to the previous release', '回滚到上一个版本')],
+]);
+const risks = computed(() => [
+  ['outage', t('Accept an outage', '接受服务中断')],
+  ['version', t('Accept skipping a release or downgrading', '接受跨版本升级或降级')],
+  ['outside-window', t('Ignore the upgrade window', '忽略升级时间窗')],
+  ['overwrite', t('Let a takeover replace settings', '允许接管时替换配置')],
 ]);
 const steps = computed(() => review.value?.plan.steps ?? []);
 const figures = computed(() => {
@@ -41,7 +47,7 @@ const figures = computed(() => {
 const hasRefusal = computed(() => steps.value.some(step => step.refused));
 
 async function makePlan(): Promise<void> {
-  const options = { goal: goal.value, force: force.value };
+  const options = { goal: goal.value, accept: accept.value };
   review.value = undefined;
   starting.error = '';
   review.value = { ...options, ...(await call<Pick<Review, 'revision' | 'plan'>>('plan', options)) };
@@ -51,7 +57,7 @@ async function makePlan(): Promise<void> {
 const forget = (): void => {
   review.value = undefined;
 };
-watch([goal, force, () => run.value?.id], forget);
+watch([goal, accept, () => run.value?.id], forget);
 watch(
   () => view.value?.revision,
   revision => {
@@ -62,7 +68,7 @@ watch(
 async function start(reviewed: Review): Promise<void> {
   await starting.run(() => startRun(reviewed));
   forget();
-  force.value = false;
+  accept.value = [];
 }
 </script>
 
@@ -78,14 +84,9 @@ async function start(reviewed: Review): Promise<void> {
           :disabled="run?.running">
           {{ t('Show the plan', '生成计划') }}
         </NButton>
-        <label class="force">
-          <input v-model="force" type="checkbox" />
-          {{
-            t(
-              'Force: skip the checks of quorums, versions and the upgrade window',
-              '强制执行：跳过法定人数、版本和升级时间窗检查',
-            )
-          }}
+        <label v-for="[risk, label] in risks" :key="risk" class="risk">
+          <input v-model="accept" type="checkbox" :value="risk" />
+          {{ label }}
         </label>
       </form>
       <p v-if="goal === 'upgrade'" class="faint">
@@ -128,7 +129,7 @@ async function start(reviewed: Review): Promise<void> {
             }}</span>
           </div>
           <SameAs
-            :command="`hanse deploy ${review.goal} --plan ${review.plan.digest}${review.force ? ' --accept outage' : ''}`" />
+            :command="`hanse deploy ${review.goal} --plan ${review.plan.digest}${review.accept.map(risk => ` --accept ${risk}`).join('')}`" />
         </template>
       </section>
     </template>
@@ -140,7 +141,7 @@ async function start(reviewed: Review): Promise<void> {
 .goal {
   flex: 0 1 420px;
 }
-.force {
+.risk {
   flex-basis: 100%;
 }
 </style>

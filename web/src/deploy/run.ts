@@ -7,7 +7,7 @@ import type { Goal, Plan, Run } from './types';
 
 export interface Review {
   goal: Goal;
-  force: boolean;
+  accept: string[];
   revision: string;
   plan: Plan;
 }
@@ -36,8 +36,8 @@ export function followRun(): Promise<void> {
   return pollRun();
 }
 
-export async function startRun({ goal, force, revision, plan }: Review): Promise<void> {
-  const started = await call<Run>('apply', { goal, force, revision, plan: plan.digest });
+export async function startRun({ goal, accept, revision, plan }: Review): Promise<void> {
+  const started = await call<Run>('apply', { goal, accept, revision, plan: plan.digest });
   appliedPlan.value = plan;
   localStorage.setItem('deploy-plan', JSON.stringify(plan));
   accept(started);

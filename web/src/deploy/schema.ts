@@ -33,7 +33,6 @@ const release: Field = { key: 'release', label: ['Release tarball', '发布包']
 const sudo: Field = { key: 'sudo', label: ['Use sudo', '使用 sudo'] };
 const installation: Field[] = [
   { key: 'release_sha256', label: ['Expected SHA-256', '发布包 SHA-256'] },
-  { key: 'agent', label: ['Agent tarball', '代理程序包'] },
   { key: 'install_directory', label: ['Installation directory', '安装目录'] },
   { key: 'data_directory', label: ['Data directory', '数据目录'] },
 ];
@@ -77,7 +76,6 @@ export const SECTION_KINDS: SectionKind[] = [
     ],
     more: [
       { key: 'invitation', label: ['Invitation file', '邀请文件'] },
-      { key: 'execution', label: ['Execution rules', '执行规则'], choices: ['v2', 'v1'] },
       { key: 'web3_chain_id', label: ['Ethereum chain ID', '以太坊链 ID'], hint: '20200' },
       { key: 'native_rules', label: ['FISCO BCOS semantics', 'FISCO BCOS 语义'], choices: ['no', 'yes'] },
       { key: 'fund_test_accounts', label: ['Fund test accounts', '为测试账户注资'], choices: ['no', 'yes'] },

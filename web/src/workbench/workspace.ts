@@ -96,8 +96,8 @@ export function deleteProject(): void {
   for (const one of filesOf(name).keys()) removeFile(name, one);
 }
 
-// Earlier releases kept a single file under this key.
-function importDraft(): void {
+// Migration: earlier releases kept a single file under this key.
+function migrateDraft(): void {
   const draft: { name: string; text: string } | null = JSON.parse(localStorage.getItem('draft') ?? 'null');
   if (!draft) return;
   addFile(draft.name.trim() || 'Contract.sol', draft.text);
@@ -114,6 +114,6 @@ function rememberSelection(): void {
   }
 }
 
-importDraft();
+migrateDraft();
 if (!projects.value.length) addFile('Greeter.sol', templates.get('Greeter.sol')!);
 watch([project, file], rememberSelection, { immediate: true });

@@ -6,7 +6,6 @@
 #include "access/rpc/fisco/handlers.hpp"
 #include "access/rpc/web3/handlers.hpp"
 #include "protocol/contract_path.hpp"
-#include "protocol/ports/released_messages.hpp"
 #include "protocol/system_contracts.hpp"
 
 namespace hanse::rpc::fisco {
@@ -18,7 +17,7 @@ const Group* named_group(const Groups& groups, Params& params, Reply& reply) {
   if (!params.ok()) return reply(params.refusal()), nullptr;
   const Group* group = groups.find(group_id);
   if (group) reply = counted(group->traffic, params.bytes(), std::move(reply));
-  else reply(refuse(kGroupNotExist, fmt::format("group {} {}", group_id.substr(0, 100), released::kUnknownGroup)));
+  else reply(refuse(kGroupNotExist, fmt::format("group {} does not exist on this node", group_id.substr(0, 100))));
   return group;
 }
 

@@ -5,7 +5,6 @@
 #include "access/rpc/revert_reason.hpp"
 #include "base/hex.hpp"
 #include "codec/abi.hpp"
-#include "protocol/ports/released_messages.hpp"
 
 namespace hanse::rpc::web3 {
 namespace {
@@ -20,7 +19,7 @@ struct Row {
 
 constexpr Row kRows[] = {
     {Code::nonce_used, kServerError, "nonce too low"},
-    {Code::pool_full, kServerError, released::kWeb3PoolFull},
+    {Code::pool_full, kServerError, "txpool is full"},
     {Code::malformed, kServerError, "malformed transaction"},
     {Code::not_canonical, kServerError, "malformed transaction"},
     {Code::already_in_pool, kServerError, "already known"},  // of what a development node signed itself

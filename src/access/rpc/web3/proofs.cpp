@@ -5,6 +5,7 @@
 #include "access/rpc/web3/errors.hpp"
 #include "access/rpc/web3/handlers.hpp"
 #include "codec/json_writer.hpp"
+#include "protocol/proof/proof_errors.hpp"
 
 namespace hanse::rpc::web3 {
 namespace {
@@ -34,6 +35,17 @@ Result<std::string> account_json(const proof::AccountClaim& claim, const std::ve
   for (const auto& [slot, nodes] : claim.slots)
     slots.emplace_back(slot, TRY(proof::slot_in(kSuite, account.storage_root, slot, nodes)));
   return account_proof_json(claim, account, slots, keys);
+}
+
+RpcError proof_error(const Error& error) {
+  RpcError out = node_error(error);
+  const auto* named = std::ranges::find(proof::kNamedCauses, error.cause, &proof::NamedCause::cause);
+  if (named == std::end(proof::kNamedCauses)) return out;
+  JsonWriter data;
+  data.begin_object().key("cause").text(named->name);
+  if (error.block_number != 0) data.key("block").number(error.block_number);
+  out.data = data.end_object().take();
+  return out;
 }
 
 }  // namespace
@@ -74,7 +86,7 @@ void get_whole_proof(const Group& group, Params& params, Reply reply) {
   request.at = params.block_ref(1, "block");
   if (params.has(2)) request.first_epoch = params.quantity(2, "first epoch");
   if (!params.ok()) return reply(params.refusal());
-  group.node->send(std::move(request), answer_with(std::move(reply), node_error, proof::to_json));
+  group.node->send(std::move(request), answer_with(std::move(reply), proof_error, proof::to_json));
 }
 
 }  // namespace hanse::rpc::web3

@@ -28,7 +28,7 @@ DEPLOY_FIELDS(ChannelState, has_peer, has_orderer, has_first_config, genesis, no
 DEPLOY_MESSAGE(ProcessState, record, is_interrupted, awaits_restart, files, certified_keys, unit, is_running,
                is_starting, crashes, is_enabled, running_release, not_ready, problems, groups, connected_peers,
                site_links, channel_margins, unavailable_consenters, channels, unapplied_settings, encryption,
-               is_partly_encrypted, runs_outside_unit, version, is_primary, stands_by, is_in_sync)
+               is_partly_encrypted, runs_outside_unit, version, is_primary, stands_by, is_in_sync, rejection)
 DEPLOY_MESSAGE(HostState, install_directory, data_directory, releases, processes, revision, agent_level)
 DEPLOY_FIELDS(ProcessQuery, files, certificates, groups, monitoring, checks_encryption)
 DEPLOY_MESSAGE(ObserveRequest, processes, verifies_releases, organisation)
@@ -59,15 +59,6 @@ std::optional<Result<std::string>> parse_response(std::string_view line) {
   const auto failure = decode<Failure>(line.substr(6));
   if (!failure) return std::nullopt;
   return Result<std::string>(fail(static_cast<Code>(failure->code), "{}", failure->text));
-}
-
-// Released processes and agents give these problems no code of their own.
-std::string rejection_among(const std::vector<std::string>& problems) {
-  for (const std::string& text : problems)
-    if (text.starts_with("cannot load the new certificates") ||
-        text.starts_with("the previous access policy is still in force"))
-      return text;
-  return "";
 }
 
 std::string content_digest(std::string_view content) { return to_hex(sha256(as_bytes(content))); }

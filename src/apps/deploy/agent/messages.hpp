@@ -21,9 +21,7 @@
 namespace hanse::deploy {
 
 constexpr int kProtocol = 1;
-// An older agent would ignore the fields for key protection, takeovers, added groups and standbys.
-constexpr int kProductionAgentLevel = 1;
-constexpr int kAgentLevel = 2;  // An older agent would ignore InstallRequest::revocations.
+constexpr int kAgentLevel = 2;  // An agent with a lower level would ignore fields that it must not, so it is not used.
 constexpr std::string_view kGreeting = "hanse-deploy agent";
 constexpr std::size_t kMessageBytesMax = 64u << 20;
 constexpr unsigned kEncryptionSecondsMax = 7 * 86'400;  // Encrypting a ledger rewrites all of it.
@@ -52,8 +50,8 @@ struct Failure {
 
 struct ReleaseInfo {
   std::string version;
-  int protocol = 0;             // 0 for a release without an agent
-  std::set<int> store_formats;  // empty if the release does not report them
+  int protocol = 0;
+  std::set<int> store_formats;
   bool is_damaged = false;      // Set only if ObserveRequest::verifies_releases is.
 };
 
@@ -120,6 +118,7 @@ struct ProcessState {
   std::string running_release;
   std::string not_ready;  // why not; empty if the process is ready
   std::vector<std::string> problems;
+  std::string rejection;  // Why it could not load its certificates or its policy.
   std::map<std::string, GroupState> groups;
   std::set<std::string> connected_peers;                // the first 16 digits of the ID of each node with a P2P session
   std::map<std::string, std::int64_t> site_links;       // by the other end's name; 1 if the link is up
@@ -282,8 +281,6 @@ std::string response_line(const Result<std::string>& json);
 // Reverses response_line(). Returns nothing for any other line.
 std::optional<Result<std::string>> parse_response(std::string_view line);
 
-// Returns the problem with which a process reports that it has rejected reloaded files, or an empty string.
-std::string rejection_among(const std::vector<std::string>& problems);
 
 // Returns the name of a release's directory on a host, given the SHA-256 of its archive.
 inline std::string release_id_of(const std::string& sha256) { return sha256.substr(0, 16); }

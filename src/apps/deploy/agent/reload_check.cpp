@@ -15,6 +15,7 @@
 #include "base/config_file.hpp"
 #include "os/files.hpp"
 #include "os/poll_until.hpp"
+#include "protocol/ports/health_port.hpp"
 #include "server/console/sign_in/settings.hpp"
 
 namespace hanse::deploy {
@@ -45,12 +46,8 @@ std::string read_reload_mark(const std::string& directory) {
 }
 
 Result<void> confirm_access_files(const admin::LocalProcess& process, const rpc::RpcConfig& config) {
-  const auto problems = TRY(admin::ask_problems(config));
-  std::vector<std::string> texts;
-  texts.reserve(problems.size());
-  for (const admin::NodeProblem& problem : problems) texts.push_back(problem.text);
-  if (const std::string rejection = rejection_among(texts); !rejection.empty())
-    return fail(Code::refused, "{}", rejection);
+  for (const admin::NodeProblem& problem : TRY(admin::ask_problems(config)))
+    if (problem.subject == port::kRejectedFiles) return fail(Code::refused, "{}", problem.text);
   if (config.access_policy_file.empty()) return {};
   const auto files = TRY(auth::read_policy_files(config.access_policy_file));
   if (TRY(admin::running_policy_fingerprint(process)) == auth::fingerprint(files)) return {};

@@ -115,7 +115,7 @@ class Surveyor {
   Result<void> start_agent(const Host& host) {
     auto agent = TRY(Connection::open(deployment_, host));
     if (!agent) {
-      TRY(upload_release(deployment_, host, {host.agent, local_.archives.at(host.agent)}, true));
+      TRY(upload_release(deployment_, host, {host.release, local_.archives.at(host.release)}, true));
       agent = TRY(Connection::open(deployment_, host));
     }
     if (!agent) return fail(Code::not_found, "the agent is still missing after the release was unpacked");

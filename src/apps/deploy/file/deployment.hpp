@@ -34,7 +34,6 @@ struct Host {
   std::string address;  // where other hosts and members reach it
   std::string zone;     // Hosts in one zone may fail together.
   std::string release;  // the path of an archive on the operator's machine
-  std::string agent;    // the archive that provides the agent; usually `release`
   bool uses_sudo = true;
   std::string install_directory, data_directory;  // If empty, the defaults apply.
 };

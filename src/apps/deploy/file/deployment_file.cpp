@@ -74,7 +74,6 @@ std::string read_directory(Section& section, std::string_view key, const std::st
 // Reads the keys that [deployment] sets for all hosts and that a host may override.
 Host read_host_defaults(Section& section, Host host, Deployment& deployment) {
   host.release = section.path("release", host.release);
-  host.agent = section.path("agent", host.agent);
   if (const std::string digest = in_lower_case(section.text("release_sha256")); !digest.empty()) {
     if (digest.size() != 2 * Hash::kSize || !from_hex(digest))
       section.reject("release_sha256", "must be the 64 hex digits that sha256sum prints");
@@ -133,7 +132,6 @@ Host read_host(Section& section, const Host& defaults, Deployment& deployment) {
       !admin::check_address(net::to_text({host.address, 1})))
     section.reject("address", "must be the name or IP address at which other hosts reach this one, without a port");
   host.zone = section.text("zone");
-  if (host.agent.empty()) host.agent = host.release;
   if (std::ranges::count(deployment.hosts, host.name, &Host::name) > 0) section.reject("", "is defined twice");
   return host;
 }
@@ -178,7 +176,7 @@ void read_chain(Section section, Deployment& deployment) {
   if (!is_plain_name(chain.chain_id)) section.reject("id", "must have 1 to 32 letters, digits, dashes and underscores");
   read_groups(section, chain);
   chain.consensus.kind = read_consensus(section);
-  chain.has_execution_v2 = section.choice("execution", {"v2", "v1"}) == 0;
+  section.choice("execution", {"v2"});
   chain.native_rules = section.flag("native_rules", false);
   chain.fund_test_accounts = section.flag("fund_test_accounts", false);
   chain.web3_chain_id = section.number("web3_chain_id", chain.web3_chain_id, 1, 1ULL << 52);

@@ -38,8 +38,11 @@ Result<Draft> read_draft(const Json& arguments) {
 Result<ApplyOptions> read_apply_options(const Json& arguments) {
   const auto* goal = std::ranges::find(kGoalNames, text_argument(arguments, "goal"));
   if (goal == kGoalNames.end()) return fail(Code::bad_request, "goal must be apply, upgrade or rollback");
+  Risks accepted;
+  for (const std::string& name : arguments.value("accept", std::vector<std::string>()))
+    if (!accepted.add(name)) return fail(Code::bad_request, "accept must list the names of risks");
   return ApplyOptions{.goal = static_cast<Goal>(goal - kGoalNames.begin()),
-                      .force = arguments.value("force", false),
+                      .accepted = accepted,
                       .expected_plan = text_argument(arguments, "plan")};
 }
 

@@ -80,26 +80,14 @@ void block_process(const std::string& process, std::string error, Plan& plan) {
   ++plan.contained_error_count;
 }
 
-void refuse(const Context& context, Step& step, const std::string& reason) {
-  if (context.options.force) {
-    step.details.push_back("forced, although " + reason);
-  } else if (!step.is_refused) {
-    step.obstacle = reason;
-    step.is_refused = true;
+void refuse(const Context& context, Step& step, const std::string& reason, Risk risk) {
+  if (context.accepts(risk)) {
+    step.details.push_back(fmt::format("{} accepted, although {}", name_of(risk), reason));
+    return;
   }
-}
-
-std::string agent_obstacle(const Context& context, const std::string& host) {
-  const HostObservation& observed = context.hosts.at(host);
-  if (!observed.has_agent || !observed.error.empty() || observed.state.agent_level >= kProductionAgentLevel) return "";
-  return fmt::format("the release on {} is too old for this change; run `hanse deploy upgrade` first", host);
-}
-
-void require_current_agent(const Context& context, const std::string& host, Step& step) {
-  std::string obstacle = agent_obstacle(context, host);
-  if (obstacle.empty()) return;
-  step.obstacle = std::move(obstacle);
+  if (!step.is_refused) step.obstacle = reason;
   step.is_refused = true;
+  step.risks.add(risk);
 }
 
 bool lists_group(const ProcessState& state, const std::string& group) {

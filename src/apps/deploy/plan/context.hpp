@@ -42,6 +42,7 @@ struct Context {
   std::vector<const Process*> active_nodes() const;
   // Returns true for a removed node and for its services.
   bool is_removed(const Process& process) const;
+  bool accepts(Risk risk) const { return options.accepted.has(risk); }
   // Returns the name of the directory that the archive has on a host.
   std::string release_id(const std::string& archive) const;
 };
@@ -52,13 +53,8 @@ void share_file(const Context& context, const std::string& name, std::string tex
 // Adds an error that concerns only this process, and so leaves the others their fallbacks.
 void block_process(const std::string& process, std::string error, Plan& plan);
 
-// Refuses the step, or notes the reason in its details if the plan is forced.
-void refuse(const Context& context, Step& step, const std::string& reason);
-
-// Returns why the host's agent cannot carry out requests of kProductionAgentLevel, or an empty string.
-std::string agent_obstacle(const Context& context, const std::string& host);
-// Refuses the step for that reason, even if the plan is forced.
-void require_current_agent(const Context& context, const std::string& host, Step& step);
+// Refuses the step, or notes the reason in its details if the operator has accepted the risk.
+void refuse(const Context& context, Step& step, const std::string& reason, Risk risk = Risk::outage);
 
 // Returns true if the process's config.ini on its host lists the group.
 bool lists_group(const ProcessState& state, const std::string& group);

@@ -64,7 +64,7 @@ enum class Goal : std::uint8_t {
 
 struct PlanOptions {
   Goal goal = Goal::apply;
-  bool force = false;  // Skips the checks of quorums, versions and the upgrade window.
+  Risks accepted = {};
   std::int64_t now_ms = 0;
   std::string author = {};                   // who runs the command, and where
   std::vector<std::string> lifted = {};      // the revocations that may be undone, by name (revocations.hpp)
@@ -95,6 +95,7 @@ struct Step {
   std::vector<std::string> details = {};
   std::string obstacle = {};  // If set, the step cannot run yet.
   bool is_refused = false;    // The obstacle is a danger to the chain, not an earlier step.
+  Risks risks = {};           // Accepting these ends the refusal.
 
   // What the runner needs, depending on the action.
   std::string path = {};  // an archive, a CA's directory or a file for another organisation
@@ -107,7 +108,6 @@ struct Step {
   std::string witness = {};                // a node on another host that must confirm what a vote is about
   std::vector<std::string> proposal = {};  // the arguments of `hanse proposal new`
   std::vector<std::string> revoked_names = {};
-  std::vector<std::string> history = {};             // lines to add to the directory's history before the step runs
   std::map<std::string, std::string> node_ids = {};  // by group, the keys that a standby needs
   bool runs_alone = false;                           // It closes sessions, so other hosts must not run one meanwhile.
 };

@@ -71,7 +71,7 @@ TEST_F(DeployedChain, CountsTheQuorumByWeight) {
   ASSERT_EQ(apply(), Lines{"vote in group0 to make node3 a sealer of weight 2"});
   edit(file_with(4) + "weight = 2\nlog.level = debug\n");
   EXPECT_TRUE(plan().steps.at(0).is_refused);
-  options.force = true;
+  options.accepted = {Risk::outage};
   EXPECT_EQ(apply(), Lines{"node3 restart"});
 }
 

@@ -75,13 +75,6 @@ void add_chain_files(const Context& context, const Process& node, const admin::I
   files[kConfigFile] = node::set_value(files[kConfigFile], "p2p", "peers", fmt::format("{}", fmt::join(peers, ", ")));
 }
 
-// Releases without an agent reject these keys, which every generated config.ini has.
-std::string without_newer_keys(const std::string& config) {
-  const std::vector<node::ConfigEdit> edits{
-      {"rpc", "remote_clients", {}}, {"rpc", "allowed_origins", {}}, {"rpc", "allowed_hosts", {}}};
-  return node::edit_config(config, kConfigFile, edits).value_or(config);
-}
-
 void compare_settings(const std::string& current, const std::string& wanted, FileChanges& changes) {
   const Settings before = settings_in(current), after = settings_in(wanted);
   const auto note = [&](const std::string& key, std::string detail) {
@@ -137,13 +130,10 @@ std::string reason_to_issue(const Context& context, const ProcessState& state, c
   return is_revoked(*certificate, lists.value_or("")) ? "it is revoked" : "";
 }
 
-WantedFiles wanted_files(const Context& context, const Process& process, const admin::Invitation& chain,
-                         const ReleaseInfo& release) {
+WantedFiles wanted_files(const Context& context, const Process& process, const admin::Invitation& chain) {
   const ProcessState& state = context.state_of(process);
   WantedFiles wanted{.files = process.files};
   if (process.runs_groups()) add_chain_files(context, process, chain, wanted.files);
-  if (release.protocol == 0 && wanted.files.contains(kConfigFile))
-    wanted.files[kConfigFile] = without_newer_keys(wanted.files[kConfigFile]);
   add_unlisted_group_files(context, process, wanted);
   for (const auto& [path, authority] : process.authority_files)
     wanted.files[path] = trusted_authorities(context, authority);

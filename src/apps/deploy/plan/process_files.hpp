@@ -16,9 +16,8 @@ struct WantedFiles {
   std::set<std::string> earlier_configs = {};
 };
 
-// `release` is the one that will read the files. The copy of a CA is empty until an earlier step has created the CA.
-WantedFiles wanted_files(const Context& context, const Process& process, const admin::Invitation& chain,
-                         const ReleaseInfo& release);
+// The copy of a CA is empty until an earlier step has created the CA.
+WantedFiles wanted_files(const Context& context, const Process& process, const admin::Invitation& chain);
 
 // Returns why a new certificate is needed, or an empty string.
 std::string reason_to_issue(const Context& context, const ProcessState& state, const CertificateSpec& spec);

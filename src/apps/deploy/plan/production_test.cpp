@@ -75,14 +75,6 @@ TEST_F(Production, LeavesKeysAloneThatAreNotWhereTheFileSays) {
   EXPECT_PRED_FORMAT2(IsSubstring, "node3: its key for group0 is in a file", problems());
 }
 
-TEST_F(Production, AsksNoOldAgentToEncrypt) {
-  hosts["host3"].state.agent_level = 0;
-  append("encrypt_password_file = /etc/one\n");
-  EXPECT_PRED_FORMAT2(IsSubstring, "run `hanse deploy upgrade` first", problems());
-  options.goal = Goal::upgrade;
-  EXPECT_EQ(problems(), "");
-}
-
 TEST_F(Production, StartsAGroupOnlyAfterItsApproval) {
   append("[group audit]\nconsensus = raft\n");
   const Plan planned = plan();
@@ -126,7 +118,7 @@ TEST_F(Production, TakesOverANodeOnlyAsItIs) {
 TEST_F(Production, TakesOverNoNodeWhoseKeysAreElsewhere) {
   forget_deployment("node3");
   set_on_host("node3", "groups", "group0", "/srv/group0");
-  options.force = true;
+  options.accepted = {Risk::outage, Risk::overwrite};
   EXPECT_PRED_FORMAT2(IsSubstring, "in groups/ID; group0 differs", problems());
   state("node3") = {};
   append("existing = yes\n");
@@ -244,7 +236,7 @@ TEST_F(ProductionPair, LeavesThePairOnlyAfterTheStandbyHasStopped) {
   form_pair();
   append(kGateway);
   EXPECT_EQ(apply(), Texts{"standby0 stop"});
-  options.force = true;
+  options.accepted = {Risk::outage};
   EXPECT_TRUE(step_of("node3").is_refused);
   state("node3").is_in_sync = false;
   EXPECT_FALSE(step_of("node3").is_refused);

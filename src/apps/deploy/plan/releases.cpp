@@ -10,24 +10,13 @@
 
 #include "apps/deploy/plan/availability.hpp"
 #include "apps/deploy/plan/channel_quorum.hpp"
-#include "base/config_file.hpp"
+#include "protocol/release_window.hpp"
 
 namespace hanse::deploy {
 namespace {
 
 // The first process to run a new release is watched for longer than the others.
 constexpr std::uint32_t kFirstWatchSeconds = 5;
-
-// Returns the major, minor and patch numbers of a version such as 0.1.0+20261227140402.1303555a, and its commit time.
-std::array<std::uint64_t, 4> version_numbers(std::string_view version) {
-  std::array<std::uint64_t, 4> numbers{};
-  for (std::uint64_t& number : numbers) {
-    const std::size_t end = std::min(version.find_first_of(".+"), version.size());
-    number = number_in(version.substr(0, end), 0, std::numeric_limits<std::int64_t>::max()).value_or(0);
-    version.remove_prefix(std::min(end + 1, version.size()));
-  }
-  return numbers;
-}
 
 std::string window_obstacle(const TimeWindow& window, std::int64_t now_ms) {
   constexpr int kMinutesPerDay = 24 * 60;
@@ -40,9 +29,6 @@ std::string window_obstacle(const TimeWindow& window, std::int64_t now_ms) {
 }
 
 std::string rollback_note(const ReleaseInfo& from, const ReleaseInfo& to) {
-  if (to.store_formats.empty()) return "";
-  if (from.store_formats.empty())
-    return "the old release does not report its store formats; see docs/operate/upgrade.md#roll-back";
   std::vector<int> newer;
   std::ranges::set_difference(to.store_formats, from.store_formats, std::back_inserter(newer));
   if (newer.empty()) return "";
@@ -102,10 +88,7 @@ void plan_uploads(const Context& context, Plan& plan) {
                                   process.name, host.name),
                       plan);
     }
-    const bool needs_agent = is_used && !observed.has_agent;
-    if (needs_agent) plan.steps.push_back(upload_step(host, host.agent));
-    if (is_needed && !(needs_agent && host.agent == host.release))
-      plan.steps.push_back(upload_step(host, host.release));
+    if (is_needed || (is_used && !observed.has_agent)) plan.steps.push_back(upload_step(host, host.release));
   }
 }
 
@@ -130,15 +113,14 @@ void guard_release_change(const Context& context, const Process& process, Step& 
   const auto has_release = [&](const Process& other) { return context.state_of(other).record.release == release; };
   if (std::ranges::none_of(context.deployment.processes, has_release)) step.install.watch_seconds = kFirstWatchSeconds;
   if (const std::string note = rollback_note(from, to); !note.empty()) step.details.push_back(note);
-  if (context.options.force) return;
   const auto& window = context.deployment.upgrade_window;
-  for (const std::string& obstacle :
-       {version_obstacle(from.version, to.version), window ? window_obstacle(*window, context.options.now_ms) : "",
-        crash_obstacle(context, release), missing_sealers(context), missing_consenters(context)})
-    if (!obstacle.empty() && !step.is_refused) {
-      step.obstacle = obstacle;
-      step.is_refused = true;
-    }
+  for (const auto& [obstacle, risk] :
+       {std::pair(version_obstacle(from.version, to.version), Risk::version),
+        {window ? window_obstacle(*window, context.options.now_ms) : "", Risk::outside_window},
+        {crash_obstacle(context, release), Risk::outage},
+        {missing_sealers(context), Risk::outage},
+        {missing_consenters(context), Risk::outage}})
+    if (!obstacle.empty()) refuse(context, step, obstacle, risk);
 }
 
 }  // namespace hanse::deploy

@@ -53,6 +53,23 @@ TEST_F(Upgrade, WaitsForItsWindow) {
   EXPECT_EQ(apply().size(), 7u);
 }
 
+TEST_F(Upgrade, NeedsEachOfItsRisksAccepted) {
+  edit(file_with(7, "release = new.tar.gz\nupgrade_window = 23:00-01:00"));
+  options.now_ms = (options.now_ms / 86'400'000 + 1) * 86'400'000 + 3'600'000;
+  state("node4").is_running = false;
+  ASSERT_EQ(apply(), kUploads);
+  for (auto& [name, host] : hosts) host.state.releases[std::string(16, 'b')].version = "9.9.0";
+  const Risk risks[] = {Risk::outage, Risk::version, Risk::outside_window};
+  for (unsigned chosen = 0; chosen < 8; ++chosen) {
+    Risks left;
+    options.accepted = {};
+    for (unsigned i = 0; i < 3; ++i) ((chosen >> i & 1) != 0 ? options.accepted : left).add(risks[i]);
+    const Step step = plan().steps.at(0);
+    EXPECT_EQ(step.risks, left) << chosen;
+    EXPECT_EQ(step.is_refused, chosen != 7) << chosen;
+  }
+}
+
 TEST_F(Upgrade, IsRolledBackOnce) {
   apply();
   options.goal = Goal::rollback;

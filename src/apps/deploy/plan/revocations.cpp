@@ -45,7 +45,7 @@ AccessRules access_rules_in(const Files& files) {
   return rules;
 }
 
-// Where the agent is too old to write the record, the directory's history has these lines instead.
+// Stored histories have these lines for agents that could not write the record. record_of() moves them into it.
 std::string deletion_prefix(const Process& process) { return fmt::format("deleted {} ", process.name); }
 
 std::string deletion_line(const Process& process, const std::string& name) {
@@ -148,9 +148,6 @@ void guard_revocations(const Context& context, const Process& process, Step& ste
   record.revoke(withdrawn);
   record.revoke(wanted.revoked);
   step.install.revocations = node::revocations_text(record);
-  if (context.hosts.at(process.host).state.agent_level < kAgentLevel)
-    for (const std::string& name : withdrawn)
-      if (!wanted.revoked.contains(name)) step.history.push_back(deletion_line(process, name));
 }
 
 std::optional<Step> plan_revocations_alone(const Context& context, const Process& process, const Step& whole) {
@@ -181,7 +178,6 @@ std::optional<Step> plan_revocations_alone(const Context& context, const Process
                   .ready_seconds = whole.install.ready_seconds,
                   .revocations = whole.install.revocations};
   step.install.record.digests.clear();
-  step.history = whole.history;
   return step;
 }
 

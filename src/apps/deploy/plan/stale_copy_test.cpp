@@ -57,7 +57,7 @@ TEST_F(TwoHosts, RefuseAnOldCopyUntilItSupersedesTheRevision) {
 
   revoke_payments();
   hosts["host1"].state.revision = backup.back();
-  options.force = true;
+  options.accepted = {Risk::outage};
   EXPECT_PRED_FORMAT2(IsSubstring, "out of date: another copy of it has changed host0 (", errors());
   EXPECT_PRED_FORMAT2(IsSubstring, "--accept supersede:" + id, errors());
   EXPECT_EQ(fall_back(), Texts());
@@ -80,7 +80,7 @@ TEST_F(TwoHosts, LiftARevocationOnlyByName) {
   edit_node1("p2p.deny = " + node + "\n");
   ASSERT_EQ(apply().size(), 2u);
   set_policy(client_text("payments", 'a') + issuer);
-  options.force = true;
+  options.accepted = {Risk::outage};
   for (const std::string& name : Texts{"client:payments", "token:idp/mallory", "node:" + node}) {
     EXPECT_PRED_FORMAT2(IsSubstring, fmt::format("--accept 'lift:{}'", name), errors());
     EXPECT_EQ(apply(), Texts());
@@ -103,16 +103,13 @@ TEST_F(TwoHosts, TellADeletedKeyFromANewOne) {
   EXPECT_PRED_FORMAT2(IsSubstring, "--accept 'lift:key:aaaa", errors()) << "the whole directory was restored";
 }
 
-TEST_F(TwoHosts, RememberADeletedKeyInTheHistoryUntilTheAgentCanRecordIt) {
-  for (auto& [name, host] : hosts) host.state.agent_level = kProductionAgentLevel;
+TEST_F(TwoHosts, MoveADeletedKeyFromAStoredHistoryIntoTheRecord) {
+  for (const char* node : {"node0", "node1"}) local.history.push_back(fmt::format("deleted {} key:dddddddd", node));
   set_policy(client_text("payments", 'b'));
   ASSERT_EQ(apply().size(), 2u);
-  for (auto& [name, host] : hosts) host.state.agent_level = kAgentLevel;
-  set_policy(client_text("payments", 'b') + client_text("billing", 'c'));
-  ASSERT_EQ(apply().size(), 2u);
   EXPECT_EQ(std::erase_if(local.history, [](const std::string& line) { return line.starts_with("deleted "); }), 2u);
-  set_policy(client_text("payments", 'a'));
-  EXPECT_PRED_FORMAT2(IsSubstring, "--accept 'lift:key:aaaa", errors());
+  set_policy(client_text("payments", 'd'));
+  EXPECT_PRED_FORMAT2(IsSubstring, "--accept 'lift:key:dddd", errors());
 }
 
 TEST_F(TwoHosts, ConsultTheRecordOfEachProcess) {
@@ -221,7 +218,7 @@ TEST_F(TwoHosts, ReplaceACertificateThatIsNotValidYet) {
 }
 
 TEST_F(TwoHosts, ReloadFilesThatANodeHasRejected) {
-  state("node1").problems = {"cannot load the new certificates: bad key"};
+  state("node1").rejection = "cannot load the new certificates: bad key";
   EXPECT_PRED_FORMAT2(IsSubstring, "bad key", plan().steps.at(0).details.at(0));
 }
 

@@ -110,14 +110,13 @@ std::string takeover_error(const Context& context, const Process& node) {
       return fmt::format("{}/{} on {} has no key for {}; check the node's name, data_directory and [chain] groups",
                          context.hosts.at(node.host).state.data_directory, node.name, node.host, group.id);
   if (!is_by_hand) return "";
-  if (std::string obstacle = agent_obstacle(context, node.host); !obstacle.empty()) return obstacle;
   const auto current = node::parse_node_config(state.files.at(kConfigFile), node.name);
   const auto wanted = node::parse_node_config(node.files.at(kConfigFile), node.name);
   if (!current || !wanted) return (current ? wanted : current).error().text;
   if (std::string layout = unsupported_layout(context, node, *current, *wanted); !layout.empty()) return layout;
   SectionLines lines = missing_settings(context, *current, *wanted);
   add_missing_role(context, node, lines);
-  if (lines.empty() || context.options.force) return "";
+  if (lines.empty() || context.accepts(Risk::overwrite)) return "";
   return fmt::format("that would change it. Until it has been taken over, [node {}] needs: {}", node.name,
                      fmt::join(lines, "; "));
 }
@@ -138,11 +137,11 @@ void plan_takeover(const Context& context, const Process& node, Step& step) {
   step.summary = "take over the node";
   step.install.takes_over = true;
   // A config.ini from `hanse node request` spells out every default.
-  if (!context.options.force)
+  if (!context.accepts(Risk::overwrite))
     std::erase_if(step.details, [](const std::string& detail) { return detail.starts_with("unset "); });
   const ReleaseInfo release = release_on_host(context, node.host, step.install.record.release);
   if (const std::string obstacle = version_obstacle(state.version, release.version); !obstacle.empty())
-    refuse(context, step, obstacle);
+    refuse(context, step, obstacle, Risk::version);
 }
 
 }  // namespace hanse::deploy

@@ -95,7 +95,6 @@ class TestHosts {
 
  protected:
   void record_history(const Plan& planned, const Step& step) {
-    std::ranges::copy(step.history, std::back_inserter(local.history));
     local.history.push_back(planned.revision);
     for (auto& [name, host] : hosts)
       if (host.error.empty()) host.state.revision = planned.revision;
@@ -163,8 +162,7 @@ class TestHosts {
         previous.release == process.record.release ? previous.previous_release : previous.release;
     if (step.install.is_rollback) process.record.previous_release.clear();
     node::Revocations revoked = node::parse_revocations(process.files[node::kRevokedNamesFile]);
-    if (hosts[step.host].state.agent_level == kAgentLevel)
-      revoked.merge(node::parse_revocations(step.install.revocations));
+          revoked.merge(node::parse_revocations(step.install.revocations));
     process.files = step.install.files;
     for (const CertificateSpec& spec : step.certificates) {
       const auto validity = x509::Validity::days(deployment.certificate_days);

@@ -25,7 +25,7 @@ constexpr auto kOutsideWait = std::chrono::seconds(3);
 constexpr int kRepeatsMax = 2;
 
 PlanOptions plan_options(const ApplyOptions& options) {
-  return {options.goal, options.force, wall_clock_ms(), describe_operator(), options.lifted, options.superseded};
+  return {options.goal, options.accepted, wall_clock_ms(), describe_operator(), options.lifted, options.superseded};
 }
 
 class Run {
@@ -112,9 +112,7 @@ class Run {
   // The directory comes first. After an interruption, it must know every revision that it has given to a host.
   Result<void> record_history(const std::vector<const Step*>& steps) {
     if (steps.front()->action < Action::start) return {};
-    std::vector<std::string> lines{plan().revision};
-    for (const Step* step : steps) std::ranges::copy(step->history, std::back_inserter(lines));
-    TRY(admin::extend_deployment_history(deployment_.directory, lines));
+    TRY(admin::extend_deployment_history(deployment_.directory, {plan().revision}));
     fleet_.store_revision(plan().revision);
     return {};
   }

@@ -21,7 +21,7 @@ using ReportProgress = std::function<void(const Progress&)>;
 
 struct ApplyOptions {
   Goal goal = Goal::apply;
-  bool force = false;
+  Risks accepted = {};
   std::string expected_plan;                              // If set, nothing is done unless the plan has this digest.
   std::vector<std::string> lifted = {}, superseded = {};  // as in PlanOptions
 };

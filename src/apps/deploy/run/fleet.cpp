@@ -9,6 +9,7 @@
 
 #include "apps/deploy/check/check_messages.hpp"
 #include "base/utc_time.hpp"
+#include "protocol/release_window.hpp"
 
 namespace hanse::deploy {
 namespace {
@@ -87,6 +88,7 @@ Result<Observations> Fleet::observe(bool verifies_releases) {
     request.verifies_releases = verifies_releases;
     auto state = link.connection->call(request);
     if (state && add_unlisted_groups(*state, request)) state = link.connection->call(request);
+    if (state && state->agent_level < kAgentLevel) state = pass(check_peer_features("the agent", {}));
     if (!link.clock_ahead_ms) link.clock_ahead_ms = read_clock_ahead_ms(*link.connection);
     if (state && link.revision.empty()) link.revision = state->revision;
     observed.clock_ahead_ms = link.clock_ahead_ms;

@@ -176,8 +176,7 @@ Result<Deployment> load_deployment_text(std::string_view saved, const std::strin
 Result<std::map<std::string, std::string>> hash_archives(const Deployment& deployment) {
   std::map<std::string, std::string> digests;
   for (const Host& host : deployment.hosts)
-    for (const std::string& archive : {host.release, host.agent})
-      if (!digests.contains(archive)) digests[archive] = TRY(hash_archive(archive));
+    if (!digests.contains(host.release)) digests[host.release] = TRY(hash_archive(host.release));
   for (const auto& [archive, expected] : deployment.expected_digests)
     if (digests.contains(archive) && digests[archive] != expected)
       return fail(Code::bad_config, "{} has the SHA-256 {}, but release_sha256 in {} is {}", archive, digests[archive],

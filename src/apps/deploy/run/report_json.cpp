@@ -17,7 +17,9 @@ void write_step(JsonWriter& json, const Step& step) {
   json.begin_object().key("action").text(name_of(step.action)).key("host").text(step.host);
   json.key("process").text(step.process).key("summary").text(step.summary);
   write_texts(json, "details", step.details);
-  json.key("obstacle").text(step.obstacle).key("refused").boolean(step.is_refused).end_object();
+  json.key("obstacle").text(step.obstacle).key("refused").boolean(step.is_refused).key("risks").begin_array();
+  for (const std::string_view name : step.risks.names()) json.text(name);
+  json.end_array().end_object();
 }
 
 void write_node_view(JsonWriter& json, const std::string& id, const GroupState& group) {

@@ -94,7 +94,7 @@ Result<std::string> StepRunner::run(const Step& step, const LocalState& local) {
 
 Result<std::string> StepRunner::upload(const Step& step, const LocalState& local) const {
   const Host& host = *deployment_.find_host(step.host);
-  const bool provides_agent = step.path == host.agent && !fleet_.agent(host.name);
+  const bool provides_agent = !fleet_.agent(host.name);
   TRY(upload_release(deployment_, host, {step.path, local.archives.at(step.path)}, provides_agent));
   return "";
 }

@@ -3,6 +3,7 @@
 #include "apps/export/group/export_client.hpp"
 
 #include "access/rpc/answer.hpp"
+#include "access/rpc/fisco/errors.hpp"
 #include "access/sdk/jsonrpc_text.hpp"
 #include "access/sdk/transport.hpp"
 #include "base/encoding/base64.hpp"
@@ -44,14 +45,13 @@ std::string export_request_text(const std::string& group, const port::ExportRequ
 std::unexpected<Error> classify_rpc_error(const Error& error) {
   if (error.cause == Cause::unknown_method)
     return fail(Code::not_supported,
-                "this port does not serve exports; set [source] group for a native port and omit it for a Web3 port, "
-                "or upgrade the node if it runs an older version");
-  if (error.cause == Cause::unknown_group) return fail(Code::group_not_found, "{}; check [source] group", error.text);
+                "this port does not serve exports; set [source] group for a native port and omit it for a Web3 port");
+  if (error.rpc_code == rpc::fisco::kGroupNotExist && !sdk::retry_after(error))
+    return fail(Code::group_not_found, "{}; check [source] group", error.text);
   if (error.rpc_code == rpc::kBusy || error.rpc_code == rpc::kInternalError)
     return fail(Code::unreachable, "{}", error.text);
   if (error.rpc_code <= 0 || sdk::is_access_error(error)) return std::unexpected(error);
   const auto code = static_cast<Code>(error.rpc_code);
-  if (code == Code::not_supported) return fail(code, "{}; upgrade the nodes behind this RPC service", error.text);
   // The port knows the group, so group_not_found means that it is stopped.
   const bool is_temporary = code == Code::rate_limited || code == Code::group_not_found || code == Code::io;
   return fail(is_temporary ? Code::unreachable : code, "{}", error.text);

@@ -82,7 +82,7 @@ TEST(Backup, WaitsOnlyForTheOtherBackupsIfEveryMemberIsRestored) {
   const Node node;
   ASSERT_TRUE(node.back_up());
   fs::remove_all(node.path("data"));
-  ASSERT_TRUE(restore_backup(node.path("backup"), node.config, {.votes = true}));
+  ASSERT_TRUE(restore_backup(node.path("backup"), node.config, {.accepted = {Risk::rollback}}));
   EXPECT_TRUE(node.lost_record().value().backup);
 }
 

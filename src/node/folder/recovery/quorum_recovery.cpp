@@ -69,10 +69,10 @@ Result<std::vector<ordering::LostLog>> parse_lost(const GroupConfig& config, con
     case ordering::Loss::recoverable:
       return lost;
     case ordering::Loss::of_blocks:
-      if (request.loses_blocks) return lost;
+      if (request.accepted.has(Risk::data_loss)) return lost;
   }
   return fail(
-      Code::refused,
+      Risk::data_loss,
       "the sealers that lost their logs form a quorum, so clients may have seen committed blocks that no other node "
       "has. Put back the `data` or `journal` directory of one of those sealers, or add --accept data-loss to discard "
       "any such blocks permanently");
@@ -114,7 +114,7 @@ Result<std::vector<SignedStatement>> collect_statements(const InspectedMembers& 
   return statements;
 }
 
-Result<GroupRecovery> recover_members(InspectedMembers intact, const InspectedMembers& others, bool loses_blocks) {
+Result<GroupRecovery> recover_members(InspectedMembers intact, const InspectedMembers& others, Risks accepted) {
   using Outcome = GroupRecovery::Outcome;
   const auto epoch_of = [](const InspectedMember& member) { return member.log.config->epoch; };
   const GroupConfig config = *std::ranges::max_element(intact, {}, epoch_of)->log.config;
@@ -125,7 +125,7 @@ Result<GroupRecovery> recover_members(InspectedMembers intact, const InspectedMe
   if (!is_tolerated && intact.empty()) return fail(Code::bad_config, "{}", kNoIntactSealer);
 
   GroupRecovery result;
-  StatementRequest request{.loses_blocks = loses_blocks};
+  StatementRequest request{.accepted = accepted};
   InspectedMembers needed;
   for (const InspectedMember& member : others) {
     const bool is_needed = !is_tolerated && is_sealer(config, member.log.node);
@@ -197,7 +197,7 @@ Result<ordering::RecoveryPoint> take_statements(const NodeConfig& config, const 
 }
 
 Result<GroupRecovery> recover_group(std::span<const NodeConfig* const> nodes, const std::string& id,
-                                    bool loses_blocks) {
+                                    Risks accepted) {
   InspectedMembers intact, others;
   for (const NodeConfig* node : nodes) {
     const GroupFolder* group = find_group(*node, id);
@@ -205,7 +205,7 @@ Result<GroupRecovery> recover_group(std::span<const NodeConfig* const> nodes, co
     if (!log) return error_at(*node, log.error());
     (log->kind == LogState::Kind::intact ? intact : others).push_back({node, group, *log});
   }
-  if (!intact.empty()) return recover_members(std::move(intact), others, loses_blocks);
+  if (!intact.empty()) return recover_members(std::move(intact), others, accepted);
   const auto is_blank = [](const InspectedMember& member) { return member.log.kind == LogState::Kind::blank; };
   if (std::ranges::all_of(others, is_blank)) return GroupRecovery{GroupRecovery::Outcome::unused};
   return fail(Code::bad_config, "{}", kNoIntactSealer);

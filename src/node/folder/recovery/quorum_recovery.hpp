@@ -32,7 +32,7 @@ std::string to_text(const ordering::LostLog& lost);
 struct StatementRequest {
   std::vector<std::string> lost;  // In the format of to_text(). Observers are not waited for.
   std::optional<View> view;       // The view in which others resume. If absent, this node chooses it.
-  bool loses_blocks = false;      // Accepts block loss if the members that lost their logs are a quorum.
+  Risks accepted = {};  // data_loss: the members that lost their logs may be a quorum.
 };
 Result<SignedStatement> make_statement(const NodeConfig& config, const GroupFolder& group,
                                        const StatementRequest& request);
@@ -53,7 +53,7 @@ struct GroupRecovery {
 
 // Runs all the steps for one group whose stopped members are on this machine.
 // Each of `nodes` lists the group. Nothing is changed unless some member has an intact log, and it may be repeated
-// after an interruption. `loses_blocks` is as in StatementRequest. An error names the node that caused it.
-Result<GroupRecovery> recover_group(std::span<const NodeConfig* const> nodes, const std::string& id, bool loses_blocks);
+// after an interruption. `accepted` is as in StatementRequest. An error names the node that caused it.
+Result<GroupRecovery> recover_group(std::span<const NodeConfig* const> nodes, const std::string& id, Risks accepted);
 
 }  // namespace hanse::node

@@ -174,7 +174,7 @@ TEST_F(QuorumRecovery, RefusesToStateWhatHelpsNobody) {
   EXPECT_NE(made(0, {.lost = {names[0], names[1].substr(0, 20)}}).find("is incomplete"), std::string::npos);
   const std::string one = to_text({keys[1].public_key, 0});
   EXPECT_NE(made(0, {.lost = {names[0], names[1], one}}).find("--accept data-loss"), std::string::npos);
-  EXPECT_EQ(made(0, {.lost = {names[0], names[1], one}, .loses_blocks = true}), "it was taken");
+  EXPECT_EQ(made(0, {.lost = {names[0], names[1], one}, .accepted = {Risk::data_loss}}), "it was taken");
   EXPECT_NE(made(2, {.lost = names}).find("has no record of its votes"), std::string::npos);
   std::filesystem::remove_all(group(1).data_folder);
   EXPECT_NE(made(1, {.lost = names}).find("is lost"), std::string::npos);

@@ -65,18 +65,18 @@ std::optional<ordering::RestoredBackup> barrier_for(const ledger::LedgerView& vi
   const GroupConfig& config = view.config();
   const GroupConfig latest = known_config(place).value_or(config);
   ordering::RestoredBackup backup{.number = std::max(view.head().number, awaited),
-                                  .skips_absent = options.skips_absent};
+                                  .skips_absent = options.accepted.has(Risk::absent_members)};
   const auto is_new = [&](const NodeId& node) { return !is_member(config, node); };
   const bool others_know_epoch = latest.sealers.size() > 1 || std::ranges::any_of(latest.observers, is_new);
   // Members may have joined after the backup. If they are restored too, they at least know of their own admission.
-  if (latest.epoch > config.epoch && others_know_epoch && !options.skips_absent) {
-    if (!options.votes) backup.epoch_min = latest.epoch;
+  if (latest.epoch > config.epoch && others_know_epoch && !options.accepted.has(Risk::absent_members)) {
+    if (!options.accepted.has(Risk::rollback)) backup.epoch_min = latest.epoch;
     else if (config.sealers.size() == 1) backup.epoch_min = config.epoch + 1;
   }
   const bool is_alone =
       config.sealers.size() + config.candidates.size() + config.observers.size() == 1 && is_member(config, place.self);
   const bool awaits_nothing = is_alone && backup.epoch_min == 0 && awaited <= view.head().number;
-  return awaits_nothing && !options.skips_absent ? std::nullopt : std::optional(backup);
+  return awaits_nothing && !options.accepted.has(Risk::absent_members) ? std::nullopt : std::optional(backup);
 }
 
 // Records when a node that has lost its latest votes may vote again.
@@ -85,7 +85,7 @@ Result<BackedUpGroup> plan_voting(ledger::Ledger& ledger, const StorePlace& plac
   const auto view = ledger.view();
   BackedUpGroup out{place.genesis.config.group_id, view->head().number, view->head().header};
   TRY(keep_config(place, view->config()));
-  out.silent = !options.votes && can_fetch_again(place);
+  out.silent = !options.accepted.has(Risk::rollback) && can_fetch_again(place);
   const auto barrier = out.silent ? std::nullopt : barrier_for(*view, place, options, awaited);
   out.waits_for_members = barrier.has_value();
   if (out.silent || barrier) TRY(note_votes_lost(ledger, barrier));
@@ -100,7 +100,7 @@ Result<BlockNumber> check_history(const GroupFolder& group, const std::string& s
     return known_config({folder, own.genesis, own.key.public_key}).value_or(own.genesis.config);
   };
   const std::string& newer = known_at(saved).epoch > known_at(group.data_folder).epoch ? saved : group.data_folder;
-  const bool is_silent = !options.votes && can_fetch_again({newer, own.genesis, own.key.public_key});
+  const bool is_silent = !options.accepted.has(Risk::rollback) && can_fetch_again({newer, own.genesis, own.key.public_key});
   return options.check_history(group, known_at(newer), is_silent);
 }
 
@@ -154,7 +154,7 @@ Result<BackedUpGroups> restore_groups(ConfigFile& facts, const std::string& from
   for (const GroupFolder& group : groups) TRY(activate_store(facts.text_or(group.id, "node", ""), group));
   // After a rollback of all members, data.config may be of an epoch above all backups. The node writes it again.
   for (const GroupFolder& group : groups)
-    if (std::error_code ignored; options.votes) fs::remove(group.data_folder + ".config", ignored);
+    if (std::error_code ignored; options.accepted.has(Risk::rollback)) fs::remove(group.data_folder + ".config", ignored);
   return restored;
 }
 
@@ -201,7 +201,7 @@ Result<void> check_tikv_has_no_ledger(const NodeConfig& config, const GroupFolde
       TRY(kv::tikv_databases(cluster_of(config.tikv), owner_of({group.data_folder, own.genesis, own.key.public_key})));
   if (std::ranges::none_of(databases, &kv::TikvDatabase::is_current)) return {};
   return fail(
-      Code::refused,
+      Risk::data_loss,
       "TiKV still has the ledger of group {}, which may be newer than the backup; resume from it with `hanse "
       "storage rebuild-journal`, or add --accept data-loss if it is damaged. If you only want to test the backup, "
       "use `hanse drill` instead",
@@ -223,11 +223,7 @@ Error nothing_to_restore(const std::string& from, const NodeConfig& config, cons
 
 std::string accepted_risks(const RestoreOptions& options) {
   std::string text;
-  for (const auto& [name, is_accepted] : {std::pair("rollback", options.votes),
-                                          {"absent-members", options.skips_absent},
-                                          {"data-loss", options.loses_blocks},
-                                          {"old-credentials", options.trusts_credentials}})
-    if (is_accepted) text += fmt::format(" --accept {}", name);
+  for (const std::string_view name : options.accepted.names()) text += fmt::format(" --accept {}", name);
   return text;
 }
 
@@ -247,7 +243,7 @@ Result<RestoredGroups> restore_backup(const std::string& from, const NodeConfig&
     else lacking.push_back(group);
   }
   if (lacking.empty() && !lacks_more && !is_resumed) return std::unexpected(nothing_to_restore(from, config, out));
-  const bool keeps_tikv = config.storage == StorageEngine::tikv && !options.loses_blocks && !is_resumed;
+  const bool keeps_tikv = config.storage == StorageEngine::tikv && !options.accepted.has(Risk::data_loss) && !is_resumed;
   AwaitedBlocks awaited;
   for (const GroupFolder& group : lacking) {
     const auto history = check_history(group, fs::path(from) / "groups" / group.id / "data", options);

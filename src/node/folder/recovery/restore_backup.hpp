@@ -19,11 +19,8 @@ using CheckHistory = std::function<Result<BlockNumber>(const GroupFolder&, const
 
 struct RestoreOptions {
   std::string group = {};     // empty: all groups and channels
-  bool votes = false;         // every member is being restored
-  bool skips_absent = false;  // as in ordering::RestoredBackup
+  Risks accepted = {};
   OnProgress on_progress = {};
-  bool loses_blocks = false;        // The operator gives up newer copies, such as a ledger that TiKV still has.
-  bool trusts_credentials = false;  // The operator knows that nothing was revoked after the backup.
   std::string tikv_prefix = {};     // Chooses among several ledgers in TiKV when a journal is rebuilt.
   CheckHistory check_history = {};
 };

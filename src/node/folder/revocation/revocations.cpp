@@ -133,7 +133,7 @@ std::string revocations_text(const Revocations& record) {
   return text;
 }
 
-// The lines without a count decide what is revoked, because operators and older releases edit only those.
+// The lines without a count decide what is revoked, because operators edit only those.
 Revocations parse_revocations(std::string_view text) {
   Revocations record;
   RevocationNames revoked;

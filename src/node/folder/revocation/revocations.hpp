@@ -38,7 +38,7 @@ struct Revocations {
 };
 
 // The text has a line `KIND VALUE` for each revoked name, and `# COUNT KIND VALUE` for each count above 1. It leaves
-// out the lists. Older releases keep the lines that they do not know.
+// out the lists.
 std::string revocations_text(const Revocations& record);
 Revocations parse_revocations(std::string_view text);
 

@@ -29,7 +29,7 @@ struct RunningSettings {
   bool stands_by = false;
   std::int64_t pid = 0;
   std::int64_t version = 0;  // It changes with each publication.
-  // The CAs and the revocation lists of each port for clients or peers. Older releases leave it out.
+  // The CAs and the revocation lists of each port for clients or peers.
   std::optional<std::vector<std::pair<std::string, std::string>>> trust = {};
 
   std::string value_of(std::string_view name) const;  // Returns "" if the key is not set.

@@ -14,7 +14,7 @@ namespace {
 namespace fs = std::filesystem;
 
 constexpr const char* kConsoleData = "console data";
-constexpr const char* kRevokedNames = "revocations";  // Older releases ignore a setting that they do not have.
+constexpr const char* kRevokedNames = "revocations";
 
 Result<void> write_with_directories(const fs::path& path, std::string_view text, unsigned mode) {
   std::error_code ignored;  // The write reports it.

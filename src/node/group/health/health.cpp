@@ -8,7 +8,6 @@
 
 #include "base/hex.hpp"
 #include "node/group/health/expiry.hpp"
-#include "protocol/ports/released_messages.hpp"
 #include "scheduling/ordering/sealer_set.hpp"
 
 namespace hanse::node {
@@ -205,7 +204,7 @@ void check_certificate(const HealthInputs& facts, std::vector<Problem>& out) {
   if (!facts.network.certificates_refused.empty())
     out.push_back({ProblemKind::certificate, Severity::warning,
                    "cannot load the new certificates: " + facts.network.certificates_refused,
-                   "fix the file and send SIGHUP to the node"});
+                   "fix the file and send SIGHUP to the node", port::kRejectedFiles});
 }
 
 // Peers reject a node whose clock is far off, so without their times it compares with its latest block's timestamp.
@@ -249,8 +248,7 @@ void check_environment(const HealthInputs& facts, std::vector<Problem>& out) {
 
 std::string fix_of_disk(const Error& error) {
   if (error.cause == Cause::tikv_failure)
-    return fmt::format("{} with its data intact, or see docs/operate/runbooks/sites.md#tikv-lost-data",
-                       released::kRestoreTikv);
+    return "bring TiKV back with its data intact, or see docs/operate/runbooks/sites.md#tikv-lost-data";
   if (error.code == Code::corrupt) return "check the disk, and see docs/operate/runbooks/recovery.md#damaged-database";
   return "free some disk space or check the disk for faults; the node resumes automatically";
 }
@@ -286,7 +284,7 @@ Health evaluate_health(const HealthInputs& facts) {
                             fix_of_disk(*facts.store_error)});
   else if (facts.store_outage)
     out.problems.push_back({ProblemKind::disk_failing, Severity::not_ready, facts.store_outage->text,
-                            fmt::format("{}{}; the node then resumes automatically", released::kRestoreTikv,
+                            fmt::format("bring TiKV back{}; the node then resumes automatically",
                                         facts.store_outage->code == Code::refused
                                             ? " to a writable state by adding a store or freeing disk space"
                                             : "")});

@@ -31,7 +31,7 @@ struct SignedHeaders {
   static void fields(auto& self, auto&& field) { field(1, self.signatures); }
 };
 
-// A Bodies message with at least one signature hint. The core never sees hints, and older nodes skip their tag.
+// A Bodies message with at least one signature hint. The core never sees hints.
 struct HintedBodies {
   group::Bodies bodies;
   std::vector<TransactionHint> hints;

@@ -4,6 +4,8 @@
 
 #include <gtest/gtest.h>
 
+#include "protocol/release_window.hpp"
+
 namespace hanse::node {
 namespace {
 
@@ -101,6 +103,13 @@ TEST(Envelope, ItemsAreBoundedBeforeMemoryIsTaken) {
   ASSERT_FALSE(refused.has_value());
   EXPECT_EQ(refused.error().code, Code::too_large);
   EXPECT_NE(refused.error().text.find("lists exceed"), std::string::npos) << refused.error().text;
+}
+
+TEST(Envelope, AGatewayFindsTheFeaturesInAStatusOnly) {
+  const Features known = Features::known();
+  EXPECT_EQ(features_in_status(encode_peer(group::SyncStatus{.header = {{1}}, .supported_features = known.bits})), known);
+  EXPECT_EQ(features_in_status(encode_peer(group::SyncStatus{.header = {{1}}})), Features());
+  EXPECT_EQ(features_in_status(encode_peer(group::BlockRequest{1, 2})), std::nullopt);
 }
 
 }  // namespace

@@ -18,9 +18,9 @@ namespace {
 // POSIX lock, which the holder cannot see (running_process() would report this node as stopped). They also block on the
 // node's own ports and main loop: a child is killed when the node stops, whereas a call would hold up the shutdown.
 Result<Json> run_hanse(const Call& call, const char* noun, const std::string& verb,
-                       const std::vector<std::string>& more = {}, bool force = false) {
+                       const std::vector<std::string>& more = {}, bool accepts_outage = false) {
   Program program{.argv = {own_executable(), noun, verb, "-o", "json"}};
-  if (force) program.argv.emplace_back("--accept=outage");
+  if (accepts_outage) program.argv.emplace_back("--accept=outage");
   program.argv.insert(program.argv.end(), {"--", call.node.config.folder});
   std::ranges::copy(more, std::back_inserter(program.argv));
   const auto end = TRY(run_program(program, call.stop));
@@ -96,10 +96,10 @@ Result<Json> change_group(const Call& call) {
   if (call.node.config.console.is_development)
     return fail(Code::not_supported, "cannot change the group of `hanse dev`; press Ctrl-C to stop it");
   const std::string action = call.arguments.text("action");
-  const bool force = call.arguments.flag("force");
-  if (force && action != "stop" && action != "remove")
+  const bool accepts_outage = call.arguments.flag("force");
+  if (accepts_outage && action != "stop" && action != "remove")
     return fail(Code::bad_request, "`force` applies only to stop and remove");
-  return run_hanse(call, "group", action, {call.arguments.text("name")}, force);
+  return run_hanse(call, "group", action, {call.arguments.text("name")}, accepts_outage);
 }
 
 Result<Json> logs(const Call& call) {

@@ -27,7 +27,7 @@ constexpr TaskParameter positional(std::string_view key, ParameterType type = na
 constexpr TaskParameter kGroup{"group", name, "--group={}"};
 constexpr TaskParameter kNodes = list({"nodes", node, "--node={}"});
 constexpr TaskParameter kForce{"force", flag, "--accept=outage"};
-constexpr TaskParameter kForceRemoval{"force", flag, "--accept=outage,data-loss"};
+constexpr TaskParameter kLoseHistory{"lose_history", flag, "--accept=data-loss"};
 constexpr TaskParameter kSm{"sm", flag, "--sm"};
 constexpr TaskParameter kDays{"days", number, "--days={}"};
 constexpr TaskParameter kPassword{"password", ca_password, ""};
@@ -76,7 +76,7 @@ std::span<const Task> all_tasks() {
         list({"sealers", name, "--sealer={}"}), list({"observers", name, "--observer={}"}), kGovernors,
         list({"settings", text, "--set={}"}), {"web3_chain_id", number, "--web3-chain-id={}"},
         {"epoch_sealers", number, "--epoch-sealers={}"}, {"epoch_blocks", number, "--epoch-blocks={}"},
-        {"state_root", choice, "--state-root={}", "trie write-set"}, kVotingGroup, kNoProposal,
+        kVotingGroup, kNoProposal,
         {"native", flag, "--native"}, {"open", flag, "--open"}, {"fund_test_accounts", flag, "--fund-test-accounts"}},
        {"$DIR/{}.genesis"}},
       {"group-join", organisation, dangerous, "group join $DIR",
@@ -93,7 +93,7 @@ std::span<const Task> all_tasks() {
       {"node-promote", organisation, dangerous, "node promote $DIR",
        {kNode, kGroup, {"weight", number, "--weight={}"}, kForce}},
       {"node-demote", organisation, dangerous, "node demote $DIR", {kNode, kGroup, kForce}},
-      {"node-remove", organisation, dangerous, "node remove $DIR", {kNode, kGroup, kForceRemoval}},
+      {"node-remove", organisation, dangerous, "node remove $DIR", {kNode, kGroup, kForce, kLoseHistory}},
       {"node-suspend", organisation, dangerous, "node suspend $DIR",
        {kNode, kGroup, {"blocks", number, "--blocks={}"}, kSaveDecision, kForce}, {"decision.txt"}},
       {"chain-start", organisation, dangerous, "chain start $DIR"},
@@ -152,9 +152,9 @@ std::span<const Task> all_tasks() {
       {"proposal-new", organisation, dangerous, "proposal new $DIR",
        {positional("change", choice, "setting governor rates threshold node remove-node deployers deployer admin "
                                      "account mint vote-computer committee-rules"),
-        list(positional("arguments")), kGroup, kForceRemoval}},
+        list(positional("arguments")), kGroup, kForce, kLoseHistory}},
       {"proposal-vote", organisation, dangerous, "proposal vote $DIR",
-       {kProposal, kGroup, {"against", flag, "--against"}, kForceRemoval}},
+       {kProposal, kGroup, {"against", flag, "--against"}, kForce, kLoseHistory}},
       {"proposal-withdraw", organisation, dangerous, "proposal withdraw $DIR", {kProposal, kGroup}},
       {"proposal-signers", organisation, dangerous, "proposal signers $SITE",
        {list(positional("signers")), {"needed", number, "--needed={}"}, kGroup}},

@@ -60,7 +60,6 @@ const StoredRequest* plan_enrolment(const Context& context, const Process& node,
     const bool has_keys = node.must_exist || context.state_of(node).files.contains(kConfigFile);
     step.summary = has_keys ? "record the existing consensus keys" : "create the consensus keys";
     if (!has_keys) step.details = describe_protection(node);
-    if (!step.details.empty()) require_current_agent(context, node.host, step);
   }
   plan.steps.push_back(std::move(step));
   return nullptr;
@@ -182,7 +181,7 @@ Result<void> check_no_authority_dropped(const Context& context, const Invitation
         return fail(Code::refused, "{} trusts your CA {}, but ca/ does not have it; restore ca/ from a backup",
                     node->name, name);
       if (!has_left(context, admin::organisation_of(name)))
-        return fail(Code::refused,
+        return fail(Risk::outage,
                     "{0} would stop trusting the CA {1}. To remove that member, set [organisation {2}] role = removed. "
                     "Otherwise, restore its entry and its request file, or add --accept outage",
                     node->name, name, admin::organisation_of(name));
@@ -212,7 +211,7 @@ Result<std::optional<Invitation>> derive_chain(const Context& context, Plan& pla
   Invitation chain{.groups = TRY(plan_geneses(context, own, plan))};
   if (chain.groups.empty()) return std::nullopt;
   TRY(add_trust_and_peers(context, chain));
-  if (!context.options.force) TRY(check_no_authority_dropped(context, chain));
+  if (!context.accepts(Risk::outage)) TRY(check_no_authority_dropped(context, chain));
   for (const Member& member : context.deployment.members)
     if (member.role != Role::removed && std::ranges::count(context.deployment.founders, member.name) == 0)
       share_file(context, invitation_file(member.name), admin::to_text(chain), plan);

@@ -99,7 +99,7 @@ void plan_fabric(const Context& context, Plan& plan) {
   for (const Process& node : context.deployment.processes) {
     if (context.is_removed(node) || context.state_of(node).channels.empty()) continue;
     check_authorities_unchanged(context, node, plan);
-    if (!context.options.force) check_orderer_keys(context, node, plan);
+    if (!context.accepts(Risk::outage)) check_orderer_keys(context, node, plan);
   }
   plan_administrators(context, plan);
   plan_operator_files(context, plan);

@@ -131,7 +131,7 @@ TEST_F(DeployedChannel, RejectsAChangeOfConsensus) {
 
 TEST_F(DeployedChannel, NeverReplacesALostCa) {
   std::filesystem::remove_all(path("fabric/orderer/tlsca"));
-  options.force = true;
+  options.accepted = {Risk::outage};
   EXPECT_TRUE(has_text(plan().errors, "restore that directory from a backup"));
 }
 

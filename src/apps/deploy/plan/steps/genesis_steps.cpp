@@ -93,7 +93,6 @@ const char* contradicting_key(const Deployment& deployment, const admin::GroupPl
   if (!deployment.invitation.empty()) return nullptr;
   if (consensus_of(config) != chain.consensus.kind) return "consensus";
   if (config.features.has(Feature::native_rules) != chain.native_rules) return "native_rules";
-  if (config.features.has(Feature::execution_v2) != chain.has_execution_v2) return "execution";
   if (chain.fund_test_accounts && genesis.balances.empty() && !genesis.imported) return "fund_test_accounts";
   if (chain.groups.size() == 1 && config.web3_chain_id != chain.web3_chain_id) return "web3_chain_id";
   return nullptr;

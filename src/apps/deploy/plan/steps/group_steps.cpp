@@ -14,6 +14,7 @@
 #include "apps/deploy/plan/steps/chain_steps.hpp"
 #include "apps/deploy/plan/steps/genesis_steps.hpp"
 #include "base/hex.hpp"
+#include "protocol/release_window.hpp"
 
 namespace hanse::deploy {
 namespace {
@@ -55,10 +56,11 @@ Result<Genesis> create_group_genesis(const Context& context, const AddedGroup& g
   settings.consensus.kind = group.consensus;
   settings.web3_chain_id = admin::web3_chain_id_for(settings.chain_id, group.id);
   Genesis genesis = TRY(admin::assemble(settings, std::move(requests))).chain.groups.front();
-  // This machine may have a newer release than the members, so the group gets no rules that the chain began without.
+  // The members may still run the last release, so the group gets no later feature that the chain began without.
   for (const Genesis& earlier : chain.groups)
-    if (earlier.config.group_id == group.key_group)
-      genesis.config.features.bits &= ~(Features::newest().bits & ~earlier.config.features.bits);
+    for (const NamedFeature& one : kRecentFeatures)
+      if (earlier.config.group_id == group.key_group && !one.is_chosen && !earlier.config.features.has(one.feature))
+        genesis.config.features.bits &= ~(std::uint64_t{1} << std::to_underlying(one.feature));
   return Genesis::parse(genesis.to_text(), group.id);
 }
 
@@ -155,7 +157,6 @@ void plan_group_start(const Context& context, const AddedGroup& group, const Pro
   if (approved == nullptr) step.obstacle = "the group must be approved first";
   else if (!state.is_installed() || !state.is_running || state.is_interrupted || state.is_primary || state.stands_by)
     step.obstacle = "earlier steps must finish first";
-  require_current_agent(context, node.host, step);
   plan.steps.push_back(std::move(step));
 }
 

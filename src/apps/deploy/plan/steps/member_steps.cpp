@@ -69,7 +69,7 @@ class MemberPlanner {
  private:
   // Replacing a node must not lower the fault tolerance in between.
   std::string removal_obstacle(const WantedMember& leaving) const {
-    if (!leaving.weight || context_.options.force) return "";
+    if (!leaving.weight || context_.accepts(Risk::outage)) return "";
     for (const Process* node : context_.active_nodes())
       if (node->role == Role::sealer && !state_.sealers.contains(context_.node_id(*node, group_)))
         return node->name + " has to become a sealer first";
@@ -137,9 +137,8 @@ class MemberPlanner {
     step.details.push_back(change.forecast);
     const auto reason =
         admin::standstill(change.next, node_ids_of(available_nodes(context_, group_, state_)), voting_of(state_));
-    if (!reason || !step.obstacle.empty() || context_.options.force) return;
-    step.obstacle = fmt::format("{} would lose its quorum: {}", group_, *reason);
-    step.is_refused = true;
+    if (reason && step.obstacle.empty())
+      refuse(context_, step, fmt::format("{} would lose its quorum: {}", group_, *reason));
   }
 
   const Context& context_;

@@ -78,8 +78,7 @@ void compare_unit(const ProcessState& state, const InstallRequest& wanted, FileC
   note(!changes_release && state.unit != wanted.unit, "replace the unit file", true);
   note(!changes_release && state.running_release != wanted.record.release, "run the installed release", true);
   note(!state.is_enabled, "enable the unit", false);
-  if (const std::string rejection = rejection_among(state.problems); !rejection.empty())
-    changes.details.push_back("load its files again, because it reports: " + rejection);
+  if (!state.rejection.empty()) changes.details.push_back("load its files again, because it reports: " + state.rejection);
   // Otherwise, the difference is explained by the edit or the interruption that this step repairs.
   if (!state.unapplied_settings.empty() && !state.is_interrupted && !changes.needs_restart &&
       settings_among(state.files) == settings_among(wanted.files)) {
@@ -112,7 +111,7 @@ std::optional<Step> plan_process(const Context& context, const Process& process,
   const ProcessState& state = context.state_of(process);
   const std::string release = wanted_release(context, process);
   std::optional<WantedFiles> wanted;
-  if (chain) wanted = wanted_files(context, process, *chain, release_on_host(context, process.host, release));
+  if (chain) wanted = wanted_files(context, process, *chain);
   Step step{Action::start, process.host, process.name, fmt::format("start the {}", name_of(process.kind))};
   if (!wanted || !context.hosts.at(process.host).has_agent) {
     step.obstacle = "earlier steps must finish first";
@@ -160,12 +159,12 @@ std::optional<Step> plan_removal(const Context& context, const Process& process)
   const Process& node = *context.deployment.find_process(process.node);
   for (const admin::GroupPlan& group : context.deployment.chain.groups) {
     const auto view = context.view_of(group.id);
-    if (!context.options.force && (!view || view->has_member(context.node_id(node, group.id))))
+    if (!context.accepts(Risk::outage) && (!view || view->has_member(context.node_id(node, group.id))))
       step.obstacle = fmt::format("{} must leave {} first", node.name, group.id);
   }
   for (const AddedGroup& group : context.deployment.added_groups)
     if (const auto view = context.view_of(group.id);
-        !context.options.force && view && view->has_member(context.node_id(node, group.id)))
+        !context.accepts(Risk::outage) && view && view->has_member(context.node_id(node, group.id)))
       step.obstacle = fmt::format("{} must leave {} first", node.name, group.id);
   if (step.obstacle.empty()) guard_interruption(context, process, step);
   return step;

@@ -14,9 +14,6 @@ std::string describe_encryption_spec(const EncryptionSpec& spec) {
 std::string protection_error(const Context& context, const Process& process) {
   const ProcessState& state = context.state_of(process);
   if (!process.encryption.is_set() && process.key_uris.empty()) return "";
-  if (std::string obstacle = agent_obstacle(context, process.host); !obstacle.empty()) return obstacle;
-  if (release_on_host(context, process.host, wanted_release(context, process)).protocol == 0)
-    return "its release is too old for hanse deploy to protect its keys; run `hanse deploy upgrade` first";
   if (process.encryption.is_set() && state.encryption.is_set() && state.encryption != process.encryption)
     return fmt::format("it is encrypted with {}. Correct the file, or run `hanse encryption rotate` on {} first",
                        describe_encryption_spec(state.encryption), process.host);

@@ -78,7 +78,7 @@ void hand_over_ports(const Context& context, Plan& plan) {
 // A running node must not give up its own ports to services that cannot run.
 void guard_split(const Context& context, const Process& node, Plan& plan) {
   Step* restart = find_start(plan, node.name);
-  if (restart == nullptr || restart->action != Action::restart || context.options.force) return;
+  if (restart == nullptr || restart->action != Action::restart || context.accepts(Risk::outage)) return;
   const auto will_run = [&](const Process* service) {
     const Step* start = find_start(plan, service->name);
     return context.state_of(*service).is_running || (start != nullptr && start->action == Action::start) ||
@@ -92,6 +92,7 @@ void guard_split(const Context& context, const Process& node, Plan& plan) {
         fmt::format("{} must start first, but its host's state is unknown or another process is using its port",
                     services.front()->name);
     restart->is_refused = true;
+    restart->risks = {Risk::outage};
   }
 }
 
@@ -128,7 +129,7 @@ void check_site_authority(const Context& context, const Process& node, Plan& pla
 // in the service's certificate.
 std::string reason_to_keep(const Context& context, const std::string& node_name, std::string_view role, Plan& plan) {
   const Process* node = context.deployment.find_process(node_name);
-  if (node == nullptr || context.is_removed(*node) || context.options.force) return "";
+  if (node == nullptr || context.is_removed(*node) || context.accepts(Risk::outage)) return "";
   if (!context.is_known(node->host)) return fmt::format("the state of {} is unknown", node_name);
   if (find_start(plan, node_name) != nullptr) return fmt::format("{} must be changed first", node_name);
   const auto is_ready = [&](const Process* service) { return context.state_of(*service).is_ready(); };

@@ -17,6 +17,7 @@ void hold_back(Step* step, std::string obstacle) {
   if (step == nullptr) return;
   step->obstacle = std::move(obstacle);
   step->is_refused = false;
+  step->risks = {};
 }
 
 // Two processes that use different keys or clusters of etcd would both become the primary.
@@ -47,7 +48,6 @@ bool plan_key_transfer(const Context& context, const Process& standby, const Pro
   }
   if (step.node_ids.empty()) return true;
   step.details = describe_protection(standby);
-  for (const Process* member : {&standby, &node}) require_current_agent(context, member->host, step);
   plan.steps.push_back(std::move(step));
   return false;
 }
@@ -101,6 +101,7 @@ void guard_pair_settings(const Context& context, const Process& member, Step& st
   // Forcing this could leave two processes that vote with one key.
   step.obstacle = reason;
   step.is_refused = true;
+  step.risks = {};
 }
 
 // Until the standby has stopped it may be the primary, so the services must keep its address.
