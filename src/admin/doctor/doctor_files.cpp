@@ -22,6 +22,7 @@
 #include "node/folder/paths.hpp"
 #include "node/folder/pending_operation.hpp"
 #include "node/folder/recovery/backup.hpp"
+#include "node/folder/revocation/revocation_record.hpp"
 #include "node/folder/store_directory.hpp"
 #include "node/folder/store_state.hpp"
 #include "node/group/health/expiry.hpp"

@@ -13,6 +13,7 @@
 #include "keys/certificate_files.hpp"
 #include "keys/key_file.hpp"
 #include "node/folder/group_status.hpp"
+#include "node/folder/revocation/revocation_record.hpp"
 
 namespace hanse::admin {
 namespace {

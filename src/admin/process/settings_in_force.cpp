@@ -17,19 +17,10 @@ namespace {
 
 using SettingKind = UnappliedSetting::Kind;
 
-constexpr std::array<std::string_view, 5> kReloadedAccessKeys{"[rpc] access_policy", "[rpc] web3_certificate",
-                                                              "[rpc] web3_key", "[rpc] web3_ca", "[rpc] web3_plain"};
-// Each RPC service has its own value of these.
-constexpr std::array<std::string_view, 8> kKeysOfRpcServices{
-    "[rpc] plain",          "[rpc] protocols",     "[rpc] remote_clients", "[rpc] allowed_origins",
-    "[rpc] body_bytes_max", "[rpc] allowed_hosts", "[rpc] web3_groups",    "[rpc] monitoring_clients"};
-
 SettingKind kind_of_setting(std::string_view name) {
-  if (name == "[p2p] peers") return SettingKind::harmless;  // A new member dials the others.
-  const bool is_about_peers =
-      name == "[p2p] allow" || name == "[p2p] deny" || name == "[p2p] ca" || name == "[p2p] protocols";
+  if (node::has_trait(name, node::kMayLag)) return SettingKind::harmless;
   const bool is_about_clients = name.starts_with("[rpc] ") || name.starts_with("[console] ");
-  return is_about_peers || is_about_clients ? SettingKind::access : SettingKind::other;
+  return is_about_clients || node::has_trait(name, node::kAdmits) ? SettingKind::access : SettingKind::other;
 }
 
 std::string shown_setting(const std::optional<std::string>& value) {
@@ -43,10 +34,10 @@ std::string fix_of_difference(const node::SettingDifference& difference, const n
   if (running.role != Role::node) return "restart the service";
   if (name == "[rpc] access_policy" && !difference.saved)
     return "set it again, or restart the node and its RPC services to turn access control off";
-  if (name == "[p2p] allow" || name == "[p2p] deny") return "send the node SIGHUP";
-  if (difference.saved && std::ranges::count(kReloadedAccessKeys, name) != 0)
+  if (node::has_trait(name, node::kReloads)) return "send the node SIGHUP";
+  if (difference.saved && node::has_trait(name, node::kReloadsIfSet))
     return "run `hanse client reload`; if that does not apply it, restart the node";
-  if (!running.value_of("[site] rpc_port").empty() && std::ranges::count(kKeysOfRpcServices, name) != 0)
+  if (!running.value_of("[site] rpc_port").empty() && node::has_trait(name, node::kPerService))
     return "restart the node; its RPC services have their own value, so edit their config.ini and restart them too";
   return "restart the node";
 }

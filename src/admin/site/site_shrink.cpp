@@ -30,9 +30,9 @@ Result<void> return_to_air(const LocalNode& pro, const std::string& rpc_file, Si
         "no RPC service directory is on this machine: set the node's [rpc] native_port and web3_port");
   } else {
     auto file = TRY(ConfigFile::load(rpc_file));
-    for (const char* key : {"listen_host", "native_port", "web3_port", "wasm_port", "plain", "body_bytes_max",
-                            "allowed_origins", "allowed_hosts", "web3_plain", "remote_clients"})
-      if (auto value = file.find("rpc", key)) edits.push_back({"rpc", key, std::move(value)});
+    for (const node::ConfigKey& one : node::config_keys())
+      if (auto value = file.find(one.section, one.key); value && one.has(node::kPerService))
+        edits.push_back({one.section, one.key, std::move(value)});
     if (file.find("rpc", "ca"))
       return fail(Code::refused,
                   "{} has its own [rpc] ca, certificate and key; move them to the node first, or the node would accept "

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// The keys of a config.ini are defined by a function that calls key(section, name, member, form, meaning) for each one.
+// The keys of a config.ini are defined by a function that calls key(section, name, member, form, meaning, traits)
+// for each one.
 // That table drives parsing, writing and docs/reference/config.md. This file has the value forms, the visitors,
 // and the keys that nodes and services share.
 #pragma once
@@ -18,6 +19,7 @@
 #include "base/hex.hpp"
 #include "net/address.hpp"
 #include "net/tls/tls_protocol.hpp"
+#include "node/folder/key_traits.hpp"
 #include "protocol/types.hpp"
 
 namespace hanse::node::keys {
@@ -69,7 +71,7 @@ struct Path {
 struct List {
   std::string_view items;  // for a person
   bool (*is_one)(const std::string& item);
-  bool is_written_empty = true;  // false for a key that earlier releases would refuse
+  bool is_written_empty = true;
 
   Wrong read(const std::string& text, std::vector<std::string>& out) const {
     out = items_of(text);
@@ -172,7 +174,8 @@ struct Number {
 inline constexpr Number kPort{0, 65535};
 
 struct Reader {
-  void operator()(std::string_view section, std::string_view key, auto& member, const auto& form, std::string_view) {
+  void operator()(std::string_view section, std::string_view key, auto& member, const auto& form, std::string_view,
+                  unsigned = 0) {
     auto text = file.find(section, key);
     if (!text) return;
     if constexpr (requires { form.items; }) {
@@ -207,7 +210,8 @@ struct Reader {
 };
 
 struct Writer {
-  void operator()(std::string_view section, std::string_view key, auto& member, const auto& form, std::string_view) {
+  void operator()(std::string_view section, std::string_view key, auto& member, const auto& form, std::string_view,
+                  unsigned = 0) {
     if (left_out.contains(section)) return;
     if (section != std::exchange(last, section)) text += fmt::format("{}[{}]\n", text.empty() ? "" : "\n", section);
     if (const auto value = form.write(member)) text += fmt::format("{} = {}\n", key, *value);
@@ -219,7 +223,8 @@ struct Writer {
 };
 
 struct Collector {
-  void operator()(std::string_view section, std::string_view key, auto& member, const auto& form, std::string_view) {
+  void operator()(std::string_view section, std::string_view key, auto& member, const auto& form, std::string_view,
+                  unsigned = 0) {
     if (auto value = form.write(member)) values[fmt::format("[{}] {}", section, key)] = std::move(*value);
   }
 
@@ -228,16 +233,21 @@ struct Collector {
 
 struct Describer {
   void operator()(std::string_view section, std::string_view key, auto& member, const auto& form,
-                  std::string_view meaning) {
+                  std::string_view meaning, unsigned traits = 0) {
     if (section != std::exchange(last, section))
-      text += fmt::format("\n## `[{}]`{}\n\n| Key | Default | Values | Unit | Description |\n|---|---|---|---|---|\n",
+      text += fmt::format("\n## `[{}]`{}\n\n| Key | Default | Values | Unit | Description | Notes |\n"
+                          "|---|---|---|---|---|---|\n",
                           section, whose);
     std::string value = form.write(member).value_or("");
     std::string_view unit;
     if constexpr (requires { form.shown(member); }) value = form.shown(member);
     if constexpr (requires { form.unit; }) unit = form.unit;
-    text += fmt::format("| `{}` | {} | {} | {} | {} |\n", key, value.empty() ? "none" : value, form.values(), unit,
-                        meaning);
+    std::vector<std::string_view> notes;
+    if ((traits & (kReloads | kReloadsIfSet)) != 0) notes.emplace_back("reloads");
+    if ((traits & kPerProcess) != 0) notes.emplace_back("per process");
+    if ((traits & kPerService) != 0) notes.emplace_back("per service");
+    text += fmt::format("| `{}` | {} | {} | {} | {} | {} |\n", key, value.empty() ? "none" : value, form.values(), unit,
+                        meaning, fmt::join(notes, ", "));
   }
 
   std::string text;
@@ -246,40 +256,40 @@ struct Describer {
 
 // clang-format off: tables
 void rpc_keys(rpc::RpcConfig& rpc, const Path& path, auto&& key) {
-  key("rpc", "listen_host", rpc.listen_host, Text(), "Listen address for the native, Web3 and console ports.");
-  key("rpc", "native_port", rpc.native_port, kPort, "Port for [FISCO BCOS clients](../develop/fisco-bcos.md). Disabled if unset; 0 picks a free port.");
-  key("rpc", "wasm_port", rpc.wasm_port, kPort, "Port for [FISCO BCOS clients of Liquid contracts](../develop/liquid.md). It shares the native port's other settings. Disabled if unset; 0 picks a free port.");
-  key("rpc", "web3_port", rpc.web3_port, kPort, "Port for [Ethereum clients](../develop/ethereum.md). Disabled if unset; 0 picks a free port.");
-  key("rpc", "web3_groups", rpc.web3_groups, kGroupIds, "Groups that the Web3 port serves at `/groups/ID`. They must use the standard crypto suite. All other paths serve the first group with that suite.");
-  key("rpc", "console_port", rpc.console_port, kPort, "Port for [metrics, health checks](../operate/monitoring.md) and a node's console. Disabled if unset; 0 picks a free port.");
-  key("rpc", "monitoring_clients", rpc.monitoring_clients, kAddressRanges, "Other machines that may read [metrics and health checks](../operate/monitoring.md#restrict-access). An empty value allows none. **If unset, all are allowed.**");
-  key("rpc", "ca", rpc.ca_file, path, "CA certificate used to verify FISCO BCOS clients. Defaults to `[p2p] ca`.");
+  key("rpc", "listen_host", rpc.listen_host, Text(), "Listen address for the native, Web3 and console ports.", kPerProcess | kPerService);
+  key("rpc", "native_port", rpc.native_port, kPort, "Port for [FISCO BCOS clients](../develop/fisco-bcos.md). Disabled if unset; 0 picks a free port.", kPerProcess | kPerService);
+  key("rpc", "wasm_port", rpc.wasm_port, kPort, "Port for [FISCO BCOS clients of Liquid contracts](../develop/liquid.md). It shares the native port's other settings. Disabled if unset; 0 picks a free port.", kPerProcess | kPerService);
+  key("rpc", "web3_port", rpc.web3_port, kPort, "Port for [Ethereum clients](../develop/ethereum.md). Disabled if unset; 0 picks a free port.", kPerProcess | kPerService);
+  key("rpc", "web3_groups", rpc.web3_groups, kGroupIds, "Groups that the Web3 port serves at `/groups/ID`. They must use the standard crypto suite. All other paths serve the first group with that suite.", kPerService);
+  key("rpc", "console_port", rpc.console_port, kPort, "Port for [metrics, health checks](../operate/monitoring.md) and a node's console. Disabled if unset; 0 picks a free port.", kPerProcess);
+  key("rpc", "monitoring_clients", rpc.monitoring_clients, kAddressRanges, "Other machines that may read [metrics and health checks](../operate/monitoring.md#restrict-access). An empty value allows none. **If unset, all are allowed.**", kPerService);
+  key("rpc", "ca", rpc.ca_file, path, "CA certificate used to verify FISCO BCOS clients. Defaults to `[p2p] ca`.", kAtTakeover);
   key("rpc", "certificate", rpc.cert_file, path, "Server certificate for the native port. Defaults to `[p2p] certificate`.");
   key("rpc", "key", rpc.key_file, path, "Private key for `certificate`. Defaults to `[p2p] key`.");
-  key("rpc", "protocols", rpc.protocols, kProtocols, "[TLS protocols](../operate/sm-crypto.md) accepted on the native port. Defaults to all that the certificates support.");
-  key("rpc", "plain", rpc.plain, Choice{"all, loopback, none"}, "Which FISCO BCOS clients may connect without TLS, and therefore without a certificate. `loopback` allows only clients on this machine.");
-  key("rpc", "web3_certificate", rpc.web3_cert_file, path, "Server certificate for [TLS on the Web3 port](../operate/access-control.md), in PEM format. If unset, the port has no TLS.");
-  key("rpc", "web3_key", rpc.web3_key_file, path, "Required with `web3_certificate`. Its private key.");
-  key("rpc", "web3_ca", rpc.web3_ca_file, path, "If set, TLS clients of the Web3 port must present a certificate from one of these CAs.");
-  key("rpc", "web3_plain", rpc.web3_plain, Choice{"all, loopback, none"}, "Which clients may use the Web3 port without TLS. Defaults to `loopback` if the port has a certificate, and otherwise to `all`. An RPC service without its own certificate applies the stricter of its value and the node's.");
-  key("rpc", "access_policy", rpc.access_policy_file, path, "The [access policy](access-policy.md) of the native and Web3 ports. **If unset, every client that can connect may call every method.**");
-  key("rpc", "remote_clients", rpc.secures_remote_clients, Choice{"open, secured"}, "With `secured`, a `listen_host` other than loopback requires an access policy and TLS on the Web3 port. If unset, it behaves as `open`.");
-  key("rpc", "allowed_origins", rpc.allowed.origins, kBrowserOrigins, "Browser origins that may call the native and Web3 ports (CORS and WebSocket). An empty value allows none. **If unset, all origins are allowed.**");
-  key("rpc", "allowed_hosts", rpc.allowed.hosts, kHostNames, "Host names accepted in non-TLS requests to the native and Web3 ports, in addition to IP addresses, `localhost` and `listen_host`. **If unset, all names are accepted.**");
-  key("rpc", "body_bytes_max", rpc.body_bytes_max, Number{1024, 256u << 20, "bytes"}, "Maximum size of a request.");
+  key("rpc", "protocols", rpc.protocols, kProtocols, "[TLS protocols](../operate/sm-crypto.md) accepted on the native port. Defaults to all that the certificates support.", kPerService);
+  key("rpc", "plain", rpc.plain, Choice{"all, loopback, none"}, "Which FISCO BCOS clients may connect without TLS, and therefore without a certificate. `loopback` allows only clients on this machine.", kAtTakeover | kPerService | kAdmits);
+  key("rpc", "web3_certificate", rpc.web3_cert_file, path, "Server certificate for [TLS on the Web3 port](../operate/access-control.md), in PEM format. If unset, the port has no TLS.", kReloadsIfSet);
+  key("rpc", "web3_key", rpc.web3_key_file, path, "Required with `web3_certificate`. Its private key.", kReloadsIfSet);
+  key("rpc", "web3_ca", rpc.web3_ca_file, path, "If set, TLS clients of the Web3 port must present a certificate from one of these CAs.", kReloadsIfSet);
+  key("rpc", "web3_plain", rpc.web3_plain, Choice{"all, loopback, none"}, "Which clients may use the Web3 port without TLS. Defaults to `loopback` if the port has a certificate, and otherwise to `all`. An RPC service without its own certificate applies the stricter of its value and the node's.", kReloadsIfSet | kPerService | kAdmits);
+  key("rpc", "access_policy", rpc.access_policy_file, path, "The [access policy](access-policy.md) of the native and Web3 ports. **If unset, every client that can connect may call every method.**", kReloadsIfSet);
+  key("rpc", "remote_clients", rpc.secures_remote_clients, Choice{"open, secured"}, "With `secured`, a `listen_host` other than loopback requires an access policy and TLS on the Web3 port. If unset, it behaves as `open`.", kPerService | kAdmits);
+  key("rpc", "allowed_origins", rpc.allowed.origins, kBrowserOrigins, "Browser origins that may call the native and Web3 ports (CORS and WebSocket). An empty value allows none. **If unset, all origins are allowed.**", kAtTakeover | kPerService);
+  key("rpc", "allowed_hosts", rpc.allowed.hosts, kHostNames, "Host names accepted in non-TLS requests to the native and Web3 ports, in addition to IP addresses, `localhost` and `listen_host`. **If unset, all names are accepted.**", kAtTakeover | kPerService);
+  key("rpc", "body_bytes_max", rpc.body_bytes_max, Number{1024, 256u << 20, "bytes"}, "Maximum size of a request.", kPerService);
   key("rpc", "javascript_tracers", rpc.javascript_tracers, Choice{"no, yes"}, "Whether the `debug_trace*` methods run JavaScript tracers supplied by clients. At most two run at a time, each in its own process.");
 }
 
 void link_keys(site::LinkSettings& link, const Path& path, auto&& key) {
-  key("site", "ca", link.ca_file, path, "Required with services or a standby. Certificate of the site CA, which must differ from the chain's CAs.");
-  key("site", "certificate", link.cert_file, path, "Required with services or a standby. This process's certificate, issued by the site CA. The name in the certificate must start with the role, such as `node` or `rpc`.");
-  key("site", "key", link.key_file, path, "Required with services or a standby. Private key for `certificate`.");
-  key("site", "silence_ms", link.silence_ms, Number{400, 60'000, "ms"}, "Heartbeat timeout. When it expires, a node drops a gateway or executor, a service switches to another node if it has one, and a primary or standby treats the other as failed.");
+  key("site", "ca", link.ca_file, path, "Required with services or a standby. Certificate of the site CA, which must differ from the chain's CAs.", kPerProcess);
+  key("site", "certificate", link.cert_file, path, "Required with services or a standby. This process's certificate, issued by the site CA. The name in the certificate must start with the role, such as `node` or `rpc`.", kPerProcess);
+  key("site", "key", link.key_file, path, "Required with services or a standby. Private key for `certificate`.", kPerProcess);
+  key("site", "silence_ms", link.silence_ms, Number{400, 60'000, "ms"}, "Heartbeat timeout. When it expires, a node drops a gateway or executor, a service switches to another node if it has one, and a primary or standby treats the other as failed.", kPerProcess);
 }
 
 void log_keys(LogConfig& log, const Path& path, auto&& key) {
-  key("log", "level", log.level, Choice{"trace, debug, info, warn, error"}, "Minimum severity to log.");
-  key("log", "file", log.file, path, "Log file. If unset, the log goes to standard error.");
+  key("log", "level", log.level, Choice{"trace, debug, info, warn, error"}, "Minimum severity to log.", kPerProcess);
+  key("log", "file", log.file, path, "Log file. If unset, the log goes to standard error.", kPerProcess);
 }
 // clang-format on
 

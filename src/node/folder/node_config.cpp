@@ -11,10 +11,7 @@
 #include "node/folder/group_status.hpp"
 #include "node/folder/memory_budget.hpp"
 #include "node/folder/paths.hpp"
-#include "node/folder/revocation/revocation_record.hpp"
 #include "node/folder/service_config.hpp"
-#include "node/folder/settings/running_settings.hpp"
-#include "node/folder/settings/shared_settings.hpp"
 
 namespace hanse::node {
 namespace {
@@ -31,7 +28,7 @@ bool is_origin(const std::string& text) {
 }
 constexpr List kOrigins{"origins such as `https://host:port`", is_origin};
 
-// These forms omit a key that has its default, because earlier releases reject the key.
+// These forms omit a key that has its default, to keep rarely used keys out of the file.
 struct TextUnlessEmpty : Text {
   std::optional<std::string> write(const std::string& value) const {
     return value.empty() ? std::nullopt : std::optional(value);
@@ -100,7 +97,7 @@ It sets one of `password_file`, `vault_url` and `pkcs11`. Paths are relative to 
 )";
 
 // Every key, in the order of the file: section, key, the member that it sets, what it may be, what it means to an
-// operator. Reading, refusing, writing and docs/reference/config.md follow from this list. The defaults are those of
+// operator, and its traits (key_traits.hpp). Reading, refusing, writing and docs/reference/config.md follow from this list. The defaults are those of
 // the members.
 // clang-format off: a table
 void for_each_key(auto& config, auto&& key) {
@@ -112,43 +109,43 @@ void for_each_key(auto& config, auto&& key) {
   const Path path{config.folder};
   constexpr std::uint64_t kMiB = 1u << 20, kGiB = 1u << 30;
 
-  key("node", "name", config.name, Text(), "Display name of the node.");
-  key("node", "chain", config.chain_id, Text(), "Chain ID. Must be the same on every node.");
+  key("node", "name", config.name, Text(), "Display name of the node.", kPerProcess);
+  key("node", "chain", config.chain_id, Text(), "Chain ID. Must be the same on every node.", kPerProcess);
 
-  key("p2p", "listen_host", p2p.listen_host, Text(), "Listen address for peer connections. `0.0.0.0` listens on all interfaces.");
-  key("p2p", "listen_port", p2p.listen_port, kPort, "Port for peer connections. 0 picks a free port.");
-  key("p2p", "peers", p2p.peers, kAddresses, "Peers to connect to. The list may include this node's own address.");
-  key("p2p", "ca", p2p.ca_file, path, "Required. The chain's [CA certificates](../operate/certificates.md), in PEM format.");
-  key("p2p", "certificate", p2p.cert_file, path, "Required. This node's certificate, in PEM format.");
-  key("p2p", "key", p2p.key_file, path, "Required. Private key for `certificate`, in PEM format.");
-  key("p2p", "protocols", p2p.protocols, kProtocols, "[TLS protocols](../operate/sm-crypto.md) accepted from peers. Outgoing connections use the first. Defaults to all that the certificates support, with `tls` first.");
-  key("p2p", "allow", p2p.allow, kNodeIds, "If not empty, only these nodes may connect. Otherwise any node with a certificate from a trusted CA may connect.");
-  key("p2p", "deny", p2p.deny, kNodeIds, "Nodes whose connections are rejected.");
-  key("p2p", "frame_bytes_max", p2p.frame_bytes_max, Number{kMiB, 256 * kMiB, "bytes"}, "Maximum size of a message between nodes.");
-  key("p2p", "queue_bytes_max", p2p.queue_bytes_max, Number{kMiB, 4 * kGiB, "bytes"}, "Maximum size of each peer's send queue. When it is full, new messages are dropped and counted.");
-  key("p2p", "peer_bytes_per_second_max", p2p.peer_bytes_per_second_max, Number{0, kNoMax, "bytes"}, "Rate limit for incoming traffic from each peer. 0 means unlimited.");
+  key("p2p", "listen_host", p2p.listen_host, Text(), "Listen address for peer connections. `0.0.0.0` listens on all interfaces.", kAtTakeover | kPerProcess);
+  key("p2p", "listen_port", p2p.listen_port, kPort, "Port for peer connections. 0 picks a free port.", kAtTakeover | kPerProcess);
+  key("p2p", "peers", p2p.peers, kAddresses, "Peers to connect to. The list may include this node's own address.", kAtTakeover | kMayLag);
+  key("p2p", "ca", p2p.ca_file, path, "Required. The chain's [CA certificates](../operate/certificates.md), in PEM format.", kAtTakeover | kAdmits);
+  key("p2p", "certificate", p2p.cert_file, path, "Required. This node's certificate, in PEM format.", kAtTakeover);
+  key("p2p", "key", p2p.key_file, path, "Required. Private key for `certificate`, in PEM format.", kAtTakeover);
+  key("p2p", "protocols", p2p.protocols, kProtocols, "[TLS protocols](../operate/sm-crypto.md) accepted from peers. Outgoing connections use the first. Defaults to all that the certificates support, with `tls` first.", kAtTakeover | kAdmits);
+  key("p2p", "allow", p2p.allow, kNodeIds, "If not empty, only these nodes may connect. Otherwise any node with a certificate from a trusted CA may connect.", kAtTakeover | kReloads | kAdmits);
+  key("p2p", "deny", p2p.deny, kNodeIds, "Nodes whose connections are rejected.", kAtTakeover | kReloads | kAdmits);
+  key("p2p", "frame_bytes_max", p2p.frame_bytes_max, Number{kMiB, 256 * kMiB, "bytes"}, "Maximum size of a message between nodes.", kAtTakeover);
+  key("p2p", "queue_bytes_max", p2p.queue_bytes_max, Number{kMiB, 4 * kGiB, "bytes"}, "Maximum size of each peer's send queue. When it is full, new messages are dropped and counted.", kAtTakeover);
+  key("p2p", "peer_bytes_per_second_max", p2p.peer_bytes_per_second_max, Number{0, kNoMax, "bytes"}, "Rate limit for incoming traffic from each peer. 0 means unlimited.", kAtTakeover);
 
   rpc_keys(config.rpc, path, key);
 
-  key("site", "listen_host", site.listen_host, Text(), "Listen address for connections from the node's [services](../operate/scale-out.md).");
-  key("site", "rpc_port", site.rpc_port, kPort, "Port for RPC services. Disabled if unset.");
-  key("site", "gateway_port", site.gateway_port, kPort, "Port for gateway services, which then handle all peer connections. If unset, the node connects to its peers directly.");
-  key("site", "executor_port", site.executor_port, kPort, "Port for [executors](../operate/scale-out.md). Disabled if unset.");
+  key("site", "listen_host", site.listen_host, Text(), "Listen address for connections from the node's [services](../operate/scale-out.md).", kPerProcess);
+  key("site", "rpc_port", site.rpc_port, kPort, "Port for RPC services. Disabled if unset.", kPerProcess);
+  key("site", "gateway_port", site.gateway_port, kPort, "Port for gateway services, which then handle all peer connections. If unset, the node connects to its peers directly.", kPerProcess);
+  key("site", "executor_port", site.executor_port, kPort, "Port for [executors](../operate/scale-out.md). Disabled if unset.", kPerProcess);
   link_keys(site.link, path, key);
   key("executors", "check", config.executors.check, Choice{"twice, once"}, "`twice` accepts a result only if two executors agree. `once` accepts a single result, so executors must be as trustworthy as the node.");
   key("executors", "node_executes", config.executors.node_executes, Choice{"no, yes"}, "Whether the node also runs a share of the work that it could offload to executors.");
-  key("failover", "port", failover.port, Number{1, 65535}, "Port for replication between a [primary and its standby](../operate/high-availability.md), on `[site] listen_host`. Failover is disabled if unset.");
-  key("failover", "peer", failover.peer, Text(), "Required with `port`. The `host:port` of the other process in the pair.");
-  key("failover", "etcd", failover.etcd, kAddresses, "Required with `port`. Endpoints of the etcd cluster that records which process is the primary.");
-  key("failover", "key", failover.key, Text(), "Required with `port`. The pair's key in etcd. Nothing else may use this key.");
-  key("failover", "begins_as", failover.begins_as_standby, Choice{"primary, standby"}, "This process's role when the pair first starts. After that, etcd determines the role.");
+  key("failover", "port", failover.port, Number{1, 65535}, "Port for replication between a [primary and its standby](../operate/high-availability.md), on `[site] listen_host`. Failover is disabled if unset.", kPerProcess);
+  key("failover", "peer", failover.peer, Text(), "Required with `port`. The `host:port` of the other process in the pair.", kPerProcess);
+  key("failover", "etcd", failover.etcd, kAddresses, "Required with `port`. Endpoints of the etcd cluster that records which process is the primary.", kPerProcess);
+  key("failover", "key", failover.key, Text(), "Required with `port`. The pair's key in etcd. Nothing else may use this key.", kPerProcess);
+  key("failover", "begins_as", failover.begins_as_standby, Choice{"primary, standby"}, "This process's role when the pair first starts. After that, etcd determines the role.", kPerProcess);
   auto& etcd = failover.etcd_credentials;
-  key("failover", "etcd_ca", etcd.ca_file, path, "CA certificate of [etcd's servers](../operate/high-availability.md#secure-etcd), in PEM format. Each server certificate must contain its host from `etcd`. If unset, connections to etcd are not encrypted.");
-  key("failover", "etcd_certificate", etcd.cert_file, path, "Client certificate for etcd. Requires `etcd_ca`. If etcd has authentication enabled, it must have no common name.");
-  key("failover", "etcd_key", etcd.key_file, path, "Required with `etcd_certificate`. Its private key.");
-  key("failover", "etcd_user", etcd.user, TextUnlessEmpty(), "The etcd user, who needs read and write permission on `key`.");
-  key("failover", "etcd_password_file", etcd.password_file, path, "Required with `etcd_user`. File whose first line is the password.");
-  key("failover", "sync_config", failover.sync_config, FlagUnlessYes(), "Whether this process [exchanges settings](../operate/high-availability.md#change-configuration-or-certificates), CAs, revocation lists and the access policy with the other process.");
+  key("failover", "etcd_ca", etcd.ca_file, path, "CA certificate of [etcd's servers](../operate/high-availability.md#secure-etcd), in PEM format. Each server certificate must contain its host from `etcd`. If unset, connections to etcd are not encrypted.", kPerProcess);
+  key("failover", "etcd_certificate", etcd.cert_file, path, "Client certificate for etcd. Requires `etcd_ca`. If etcd has authentication enabled, it must have no common name.", kPerProcess);
+  key("failover", "etcd_key", etcd.key_file, path, "Required with `etcd_certificate`. Its private key.", kPerProcess);
+  key("failover", "etcd_user", etcd.user, TextUnlessEmpty(), "The etcd user, who needs read and write permission on `key`.", kPerProcess);
+  key("failover", "etcd_password_file", etcd.password_file, path, "Required with `etcd_user`. File whose first line is the password.", kPerProcess);
+  key("failover", "sync_config", failover.sync_config, FlagUnlessYes(), "Whether this process [exchanges settings](../operate/high-availability.md#change-configuration-or-certificates), CAs, revocation lists and the access policy with the other process.", kPerProcess);
 
   key("console", "enabled", console.enabled, Choice{"no, yes"}, "Whether to serve the [console](../develop/console.md) and its [API](console-api.md) (`/api/v1`) on `[rpc] console_port`.");
   key("console", "local_role", console.local_role, Choice{kConsoleRoles}, "Role granted to every user of this machine without logging in.");
@@ -161,7 +158,7 @@ void for_each_key(auto& config, auto&& key) {
   key("console", "organisation", console.organisation_directory, path, "Chain or organisation directory whose CA and governor keys console administrators may use. If unset, they can use none.");
   key("console", "index", console.index, Choice{kIndexDepths}, "What to index by address, even if the console is disabled. `calls` also re-executes each block to index internal calls.");
 
-  key("storage", "engine", config.storage, Choice{"rocksdb, memory, tikv"}, "Storage engine for the ledger. **`memory` loses all data when the process stops.** Once a ledger exists, change the engine only with `hanse storage move`.");
+  key("storage", "engine", config.storage, Choice{"rocksdb, memory, tikv"}, "Storage engine for the ledger. **`memory` loses all data when the process stops.** Once a ledger exists, change the engine only with `hanse storage move`.", kPerProcess);
   key("storage", "history_blocks", config.history_blocks, Number{.min = 0, .max = kNoMax, .unit = "blocks", .max_name = "all"}, "Number of past blocks whose state clients can query. 0 keeps only the latest state.");
   key("storage", "history_time", config.history_s, Duration(), "Keeps past state for at least this long, even if that exceeds `history_blocks`.");
   key("storage", "join", config.joining, Choice{"replay, snapshot"}, "How a node with an empty ledger catches up. `replay` executes every block; `snapshot` downloads a recent state from other members.");
@@ -173,7 +170,7 @@ void for_each_key(auto& config, auto&& key) {
   key("archive", "backfill", config.archive.backfill, FlagUnlessNo(), "Whether the running node fetches the old blocks that it lacks, from `directory` or from other members. Without this key, it does so only for a group with [imported history](../operate/migrate-from-ethereum.md#add-members-later).");
 
   key("tikv", "endpoints", config.tikv.endpoints, kAddresses, "Required with `engine = tikv`. The cluster's Placement Driver (PD) endpoints.");
-  key("tikv", "keyspace", config.tikv.keyspace, TextUnlessEmpty(), "The [keyspace](../operate/tikv.md#share-a-cluster), such as `DEFAULT`. Required if the cluster uses API V2, and not allowed otherwise.");
+  key("tikv", "keyspace", config.tikv.keyspace, TextUnlessEmpty(), "The [keyspace](../operate/tikv.md#share-a-cluster), such as `DEFAULT`. Required if the cluster uses API V2, and not allowed otherwise.", kPerProcess);
   key("tikv", "timeout_ms", config.tikv.timeout_ms, NumberUnlessDefault{{100, 600'000, "ms"}, TikvSettings().timeout_ms}, "How long a read or flush may retry without progress before the node reports a failure. Keep it above TiKV's election time.");
   key("tikv", "ca", config.tikv.ca_file, path, "The cluster's CA certificate, in PEM format. If unset, connections to TiKV are not encrypted.");
   key("tikv", "certificate", config.tikv.cert_file, path, "Required with `ca`. Client certificate for the cluster.");
@@ -187,12 +184,6 @@ void for_each_key(auto& config, auto&& key) {
   key("limits", "view_timeout_ms", limits.view_timeout_ms, Number{50, static_cast<std::uint64_t>(limits.view_timeout_ms_max), "ms"}, "How long to wait for a leader that makes no progress before replacing it.");
 }
 // clang-format on
-
-// Returns true for the keys that may differ within a pair, and for those that say where the node's ledger is.
-bool belongs_to_one_process(std::string_view section, std::string_view key) {
-  return section == "node" || section == "site" || section == "failover" || section == "log" || key == "listen_host" ||
-         key.ends_with("_port") || key == "engine" || key == "keyspace";
-}
 
 void check_etcd_credentials(const EtcdCredentials& etcd, Reader& reader) {
   if (etcd.cert_file.empty() != etcd.key_file.empty())
@@ -309,7 +300,7 @@ std::string to_text(NodeConfig config) {
   for (const GroupFolder& group : config.groups)
     text += fmt::format("{} = {}\n", group.id, *path.write(folder_of(group)));
   keys::Writer writer{std::move(text)};
-  // Earlier releases refuse these sections.
+  // Sections that are not in use are omitted.
   if (!config.site.has_services() && !config.failover.port) writer.left_out.insert("site");
   if (config.executors == site::ExecutorSettings()) writer.left_out.insert("executors");
   if (!config.failover.port) writer.left_out.insert("failover");
@@ -336,11 +327,26 @@ std::string backup_section(BackupSettings settings) {
   return "\n" + writer.text;
 }
 
-SettingValues shared_config_keys(NodeConfig config) {
-  SettingValues values;
+const std::vector<ConfigKey>& config_keys() {
+  static const std::vector<ConfigKey> kKeys = [] {
+    std::vector<ConfigKey> keys;
+    NodeConfig config;
+    for_each_key(config, [&](const char* section, const char* key, auto&, const auto&, std::string_view,
+                             unsigned traits = 0) { keys.push_back({section, key, traits}); });
+    return keys;
+  }();
+  return kKeys;
+}
+
+bool has_trait(std::string_view name, KeyTrait trait) {
+  return std::ranges::any_of(config_keys(), [&](const ConfigKey& key) { return key.has(trait) && key.name() == name; });
+}
+
+SharedKeys shared_config_keys(NodeConfig config) {
+  SharedKeys values;
   for_each_key(config, [&]<class Form>(std::string_view section, std::string_view key, auto& member, const Form& form,
-                                       std::string_view) {
-    if (!std::same_as<Form, Path> && !belongs_to_one_process(section, key))
+                                       std::string_view, unsigned traits = 0) {
+    if (!std::same_as<Form, Path> && (traits & kPerProcess) == 0)
       values[fmt::format("[{}] {}", section, key)] = form.write(member);
   });
   return values;
@@ -352,16 +358,6 @@ ConfigValues config_values(NodeConfig config) {
   for (const GroupFolder& group : config.groups)
     collector.values["[groups] " + group.id] = Path{config.folder}.write(folder_of(group)).value_or("");
   return std::move(collector.values);
-}
-
-gateway::GatewayConfig served_gateway(const NodeConfig& config) {
-  gateway::GatewayConfig gateway = config.gateway;
-  gateway.chain_id = config.chain_id;
-  gateway.client_ca_file = served_rpc(config).ca_file;
-  // These names admit nobody, so a damaged record is left for load_revocations() to report.
-  for (const std::string& name : read_revocations(config.folder).value_or(Revocations()).names("ca:"))
-    gateway.distrusted_cas.push_back(name.substr(3, name.rfind('/') - 3));
-  return gateway;
 }
 
 rpc::RpcConfig served_rpc(const NodeConfig& config) {
@@ -383,7 +379,9 @@ std::string config_page() {
       "`fabric.ini`.\n\nOmitted keys take their defaults, and unknown keys are rejected. "
       "[Lists](node-directory.md#lists) may have "
       "quotes and comments. Relative paths are resolved "
-      "from the directory that contains the file.\n\n## `[groups]`\n\nAdd a line `<id> = <directory>` for each of the "
+      "from the directory that contains the file.\n\nA change needs a restart, unless the notes say that the key *reloads* on "
+      "SIGHUP. A primary and its standby share every key except paths and those that are *per process*. Each RPC service "
+      "has its own value of a key that is *per service*.\n\n## `[groups]`\n\nAdd a line `<id> = <directory>` for each of the "
       "node's [groups](../operate/groups.md). The directory contains the group's `genesis`, `node.key`, `status` and "
       "database (`data`).\n";
   Describer describer{std::move(text)};

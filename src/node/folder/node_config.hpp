@@ -5,6 +5,7 @@
 // Unknown keys are rejected, so that typos are noticed.
 #pragma once
 
+#include <map>
 #include <optional>
 #include <string>
 #include <vector>
@@ -15,6 +16,7 @@
 #include "base/log.hpp"
 #include "node/folder/archive_config.hpp"
 #include "node/folder/console_config.hpp"
+#include "node/folder/key_traits.hpp"
 #include "scheduling/group/group_limits.hpp"
 #include "storage/ledger/history_limit.hpp"
 
@@ -94,7 +96,13 @@ GroupFolder group_in(const std::string& id, const std::string& folder);
 std::string to_text(NodeConfig config);
 
 rpc::RpcConfig served_rpc(const NodeConfig& config);              // Returns the RPC server's effective settings.
-gateway::GatewayConfig served_gateway(const NodeConfig& config);  // Returns the gateway's effective settings.
+
+// The keys that are set or have a default, under names such as "[rpc] plain".
+using ConfigValues = std::map<std::string, std::string>;
+ConfigValues config_values(NodeConfig config);
+// Returns the keys that the processes of a pair share, including those that are not set.
+using SharedKeys = std::map<std::string, std::optional<std::string>>;
+SharedKeys shared_config_keys(NodeConfig config);
 
 std::string config_page();  // Generates docs/reference/config.md.
 

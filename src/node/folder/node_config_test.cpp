@@ -258,5 +258,18 @@ TEST(NodeConfig, AFlippedBitIsAnotherSettingOrRefusedByNameInOneLine) {
   EXPECT_GT(refused, 1'000);
 }
 
+TEST(NodeConfig, APairSharesEveryKeyThatAdmitsAndNoPort) {
+  const SharedKeys shared = shared_config_keys({});
+  ASSERT_FALSE(config_keys().empty());
+  for (const ConfigKey& one : config_keys()) {
+    EXPECT_FALSE(one.has(kAdmits) && one.has(kPerProcess)) << one.name();
+    const bool is_address = one.key.ends_with("port") || one.key == "listen_host";
+    EXPECT_FALSE(is_address && shared.contains(one.name())) << one.name();
+  }
+  EXPECT_TRUE(shared.contains("[rpc] remote_clients"));
+  EXPECT_TRUE(has_trait("[rpc] remote_clients", kAdmits));
+  EXPECT_FALSE(has_trait("[rpc] unknown", kAdmits));
+}
+
 }  // namespace
 }  // namespace hanse::node

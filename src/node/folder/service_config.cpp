@@ -6,7 +6,6 @@
 
 #include "access/port/balancer.hpp"
 #include "node/folder/config_keys.hpp"
-#include "node/folder/settings/running_settings.hpp"
 
 namespace hanse::node {
 namespace {

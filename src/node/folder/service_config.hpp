@@ -4,6 +4,7 @@
 #pragma once
 
 #include "access/site/config.hpp"
+#include "node/folder/node_config.hpp"
 
 namespace hanse::node {
 
@@ -11,6 +12,7 @@ namespace hanse::node {
 Result<site::ServiceConfig> load_service_config(const std::string& folder);
 Result<site::ServiceConfig> parse_service_config(std::string_view text, const std::string& folder);
 std::string to_text(site::ServiceConfig config);  // The inverse of parse_service_config().
+ConfigValues config_values(site::ServiceConfig config);
 
 std::string service_config_page();  // the last part of docs/reference/config.md
 

@@ -21,7 +21,6 @@
 #include "node/folder/encrypted_node.hpp"
 #include "node/folder/group_status.hpp"
 #include "node/folder/revocation/revocation_record.hpp"
-#include "node/folder/settings/shared_settings.hpp"
 #include "os/files.hpp"
 #include "server/console/sign_in/settings.hpp"
 
@@ -119,6 +118,14 @@ std::string shared_fabric_keys(const std::string& folder) {
   return digest_of_text(fmt::format("{}", fmt::join(lines, "\n")));
 }
 
+// Returns the name and digest of each shared key that decides who may connect.
+failover::Fingerprints admission_keys(const NodeConfig& config) {
+  failover::Fingerprints found;
+  for (const auto& [name, value] : shared_config_keys(config))
+    if (has_trait(name, kAdmits)) found.emplace_back(name, digest_of_text(value.value_or("")));
+  return found;
+}
+
 void add_admission_fingerprints(const NodeConfig& config, failover::Fingerprints& all) {
   for (const auto& [owner, bundle] : {std::pair("nodes", config.gateway.ca_file),
                                       {"RPC clients", config.rpc.ca_file},
@@ -129,9 +136,7 @@ void add_admission_fingerprints(const NodeConfig& config, failover::Fingerprints
   all.emplace_back("the site's revocation list", revocations_fingerprint(config.site.link.ca_file));
   all.emplace_back("the access policy or its files", policy_fingerprint(config.rpc.access_policy_file));
   all.emplace_back("the console's sign-in settings or their files", sign_in_fingerprint(config));
-  const SettingValues keys = shared_config_keys(config);
-  for (const char* name : {"[p2p] allow", "[p2p] deny", "[rpc] plain", "[rpc] web3_plain", "[rpc] remote_clients"})
-    all.emplace_back(name, digest_of_text(keys.at(name).value_or("")));
+  std::ranges::move(admission_keys(config), std::back_inserter(all));
 }
 
 void add_fabric_fingerprints(const NodeConfig& config, failover::Fingerprints& all) {
@@ -276,12 +281,8 @@ std::vector<AccessFile> read_access_files(const NodeConfig& config, const auth::
   add("the site's revocation list", lists_digest(site_bundle), Refusal::peers, site_bundle);
   add("the access policy or its files", policy_digest(config, in_force), Refusal::clients,
       config.rpc.access_policy_file);
-  const SettingValues keys = shared_config_keys(config);
-  for (const auto& [name, refusal] : {std::pair("[p2p] allow", Refusal::peers),
-                                      {"[p2p] deny", Refusal::peers},
-                                      {"[rpc] plain", Refusal::clients},
-                                      {"[rpc] web3_plain", Refusal::clients}})
-    add(name, digest_of_text(keys.at(name).value_or("")), refusal, "");
+  for (const auto& [name, digest] : admission_keys(config))
+    add(name, digest, name.starts_with("[p2p]") ? Refusal::peers : Refusal::clients, "");
   all.push_back({"the console's sign-in settings",
                  config.console.sign_in_file.empty() ? kOnlyPresent : sign_in_fingerprint(config),
                  Refusal::console_users});

@@ -7,6 +7,7 @@
 #include "node/folder/encrypted_node.hpp"
 #include "node/folder/folder_access.hpp"
 #include "node/folder/promotion.hpp"
+#include "node/folder/revocation/revocation_record.hpp"
 #include "server/process/allocator.hpp"
 #include "server/process/ca_pages.hpp"
 #include "server/process/channel_replicas.hpp"

@@ -8,6 +8,7 @@
 #include "base/display/name_list.hpp"
 #include "base/split.hpp"
 #include "base/text_encoding.hpp"
+#include "node/folder/key_traits.hpp"
 #include "os/files.hpp"
 
 namespace hanse::node {
@@ -96,7 +97,9 @@ void StaleAccess::update(std::vector<AccessFile> own, bool is_leading, bool is_l
   for (const AccessFile& file : own_) compare(file, follows);
   is_confirmed_ = is_linked && std::ranges::all_of(own_, [this](const AccessFile& file) {
                     const auto other = other_.find(file.name);
-                    return file.digest.empty() || (other != other_.end() && is_same_digest(file.digest, other->second));
+                    if (file.digest.empty()) return true;
+                    if (other != other_.end()) return is_same_digest(file.digest, other->second);
+                    return !other_.empty() && has_trait(file.name, kAdmits);  // Its release compares fewer keys.
                   });
   save();
   report(is_linked);

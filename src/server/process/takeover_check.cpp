@@ -10,6 +10,7 @@
 #include "fabric/service/credentials.hpp"
 #include "keys/pem_file.hpp"
 #include "net/tls/tls.hpp"
+#include "node/folder/revocation/revocation_record.hpp"
 #include "node/group/health/expiry.hpp"
 #include "os/files.hpp"
 #include "server/process/group_slot.hpp"

@@ -21,7 +21,7 @@ import {
 } from './draft';
 import FileText from './FileText.vue';
 import FormSection from './FormSection.vue';
-import { COMMON_SETTINGS, SECTION_KINDS } from './schema';
+import { SECTION_KINDS } from './schema';
 import SectionAdder from './SectionAdder.vue';
 
 const isText = ref(false),
@@ -143,7 +143,7 @@ onActivated(refreshView);
         </section>
       </template>
     </div>
-    <datalist id="common-settings"><option v-for="key in COMMON_SETTINGS" :key="key" :value="key" /></datalist>
+    <datalist id="common-settings"><option v-for="key in view?.settings" :key="key" :value="key" /></datalist>
   </div>
 </template>
 

@@ -170,20 +170,3 @@ export const SECTION_KINDS: SectionKind[] = [
     fields: [{ key: 'role', label: ['Role', '角色'], choices: ['', 'observer', 'sealer', 'removed'] }],
   },
 ];
-
-/** Suggestions for the name of a new setting. */
-export const COMMON_SETTINGS = [
-  'log.level',
-  'rpc.listen_host',
-  'rpc.allowed_origins',
-  'rpc.allowed_hosts',
-  'rpc.remote_clients',
-  'console.enabled',
-  'p2p.allow',
-  'p2p.deny',
-  'storage.join',
-  'storage.history_blocks',
-  'limits.memory_budget_mb',
-  'limits.pool_count_max',
-  'limits.view_timeout_ms',
-];

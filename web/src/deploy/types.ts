@@ -13,6 +13,8 @@ export interface FileView {
   saved_text: string;
   text: string;
   problem?: FileProblem;
+  /** The keys of config.ini, as suggestions for a new setting. */
+  settings: string[];
   lines: ({ header: string } | { key: string; value: string })[];
 }
 /** With an empty key, an edit adds a section. A null value removes the key or the section. */

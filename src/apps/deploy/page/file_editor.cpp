@@ -8,6 +8,7 @@
 #include "apps/deploy/run/organisation_directory.hpp"
 #include "base/config_file.hpp"
 #include "codec/json_writer.hpp"
+#include "node/folder/key_traits.hpp"
 #include "os/files.hpp"
 
 namespace hanse::deploy::page {
@@ -111,6 +112,9 @@ std::string json_of(const FileView& view) {
   JsonWriter json;
   json.begin_object().key("revision").text(view.revision).key("saved_text").text(view.saved.text());
   json.key("text").text(view.result.text());
+  json.key("settings").begin_array();
+  for (const node::ConfigKey& one : node::config_keys()) json.text(one.section + '.' + one.key);
+  json.end_array();
   write_outline(json.key("lines"), view.base);
   if (view.problem) {
     const FileProblem& problem = *view.problem;

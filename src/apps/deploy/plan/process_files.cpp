@@ -19,13 +19,12 @@
 #include "crypto/x509/x509_revocation.hpp"
 #include "crypto/x509/x509_server.hpp"
 #include "node/folder/config_edit.hpp"
+#include "node/folder/key_traits.hpp"
 
 namespace hanse::deploy {
 namespace {
 
 constexpr std::int64_t kSecondsPerDay = 86'400;
-// New peers dial the existing nodes, so a changed peer list can wait for the next restart.
-constexpr std::array<std::string_view, 3> kKeysWithoutRestart{"p2p.peers", "p2p.allow", "p2p.deny"};
 
 std::set<std::string> peers_in(const std::string& config) {
   const auto peers = parse_list(settings_in(config)["p2p.peers"]).value_or(std::vector<std::string>());
@@ -75,11 +74,17 @@ void add_chain_files(const Context& context, const Process& node, const admin::I
   files[kConfigFile] = node::set_value(files[kConfigFile], "p2p", "peers", fmt::format("{}", fmt::join(peers, ", ")));
 }
 
+bool needs_restart(const std::string& setting) {
+  return std::ranges::none_of(node::config_keys(), [&](const node::ConfigKey& one) {
+    return setting == one.section + '.' + one.key && (one.has(node::kReloads) || one.has(node::kMayLag));
+  });
+}
+
 void compare_settings(const std::string& current, const std::string& wanted, FileChanges& changes) {
   const Settings before = settings_in(current), after = settings_in(wanted);
   const auto note = [&](const std::string& key, std::string detail) {
     changes.details.push_back(std::move(detail));
-    changes.needs_restart = changes.needs_restart || std::ranges::count(kKeysWithoutRestart, key) == 0;
+    changes.needs_restart = changes.needs_restart || needs_restart(key);
   };
   for (const auto& [key, value] : after)
     if (!before.contains(key) || before.at(key) != value) note(key, fmt::format("set {} = {}", key, value));

@@ -158,4 +158,14 @@ Result<void> check_policy_keeps_revocations(const std::string& path, const std::
   return check_policy_keeps_revocations(path, TRY(read_revocations(folder)));
 }
 
+gateway::GatewayConfig served_gateway(const NodeConfig& config) {
+  gateway::GatewayConfig gateway = config.gateway;
+  gateway.chain_id = config.chain_id;
+  gateway.client_ca_file = served_rpc(config).ca_file;
+  // These names admit nobody, so a damaged record is left for load_revocations() to report.
+  for (const std::string& name : read_revocations(config.folder).value_or(Revocations()).names("ca:"))
+    gateway.distrusted_cas.push_back(name.substr(3, name.rfind('/') - 3));
+  return gateway;
+}
+
 }  // namespace hanse::node

@@ -45,4 +45,7 @@ Result<void> check_policy_keeps_revocations(const std::string& path, const Revoc
 // Does the same with the record of a directory. Errors: also those of read_revocations().
 Result<void> check_policy_keeps_revocations(const std::string& path, const std::string& folder);
 
+// Returns the gateway's effective settings, which include the CAs that the record distrusts.
+gateway::GatewayConfig served_gateway(const NodeConfig& config);
+
 }  // namespace hanse::node

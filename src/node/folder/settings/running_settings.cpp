@@ -9,7 +9,6 @@
 #include "base/config_file.hpp"
 #include "codec/tars.hpp"
 #include "node/folder/channel_stores.hpp"
-#include "node/folder/service_config.hpp"
 #include "os/files.hpp"
 
 namespace hanse::node {
@@ -19,8 +18,7 @@ constexpr const char* kRunningSettingsFile = "/node.running";
 
 // A standby reads these again when it takes over.
 bool is_read_at_takeover(std::string_view name) {
-  return name.starts_with("[p2p] ") || name.starts_with("[rpc] allowed_") || name == "[rpc] ca" ||
-         name == "[rpc] plain" || name.starts_with(kFabricSetting);
+  return has_trait(name, kAtTakeover) || name.starts_with(kFabricSetting);
 }
 
 // Paths are resolved from the process's own view of its directory, which may be mounted elsewhere.

@@ -9,14 +9,10 @@
 #include <map>
 
 #include "access/auth/policy/policy_files.hpp"
-#include "node/folder/node_config.hpp"
+#include "node/folder/service_config.hpp"
 
 namespace hanse::node {
 
-// The keys that are set or have a default, under names such as "[rpc] plain".
-using ConfigValues = std::map<std::string, std::string>;
-ConfigValues config_values(NodeConfig config);           // Defined in node_config.cpp.
-ConfigValues config_values(site::ServiceConfig config);  // Defined in service_config.cpp.
 // Returns the keys of fabric.ini as they are written, under names that start with kFabricSetting.
 ConfigValues read_fabric_values(const std::string& folder);
 inline constexpr std::string_view kFabricSetting = "fabric.ini ";

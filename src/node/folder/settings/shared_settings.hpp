@@ -21,8 +21,6 @@ namespace hanse::node {
 
 using SettingValues = std::map<std::string, failover::SettingValue>;
 
-// Returns the shared keys of config.ini, including those that have their default. Defined in node_config.cpp.
-SettingValues shared_config_keys(NodeConfig config);
 // Returns the shared files. A file that cannot be read or must not be shared has no entry.
 SettingValues read_shared_files(const NodeConfig& config);
 std::vector<std::string> read_shared_revocation_lists(const NodeConfig& config);
