@@ -48,7 +48,7 @@ function cloneDirectory(from, to) {
 // This checkout's binary keeps its states until its storage code changes. Any other binary is identified by its bytes.
 function filesThatDefineTheFormat(program) {
   if (program !== join(root, 'build/release/hanse')) return [program];
-  return ['src/storage', 'src/node/folder']
+  return ['src/storage', 'src/node/stores']
     .flatMap(directory => filesIn(join(root, directory)).map(file => join(root, directory, file)))
     .filter(file => /(?<!_test|_bench|_fuzz)\.[ch]pp$/.test(file));
 }

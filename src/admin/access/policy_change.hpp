@@ -11,7 +11,7 @@
 
 #include "admin/layout/policy_holders.hpp"
 #include "admin/pki/certificate_files.hpp"
-#include "node/folder/config_edit.hpp"
+#include "node/config/config_edit.hpp"
 
 namespace hanse::admin {
 

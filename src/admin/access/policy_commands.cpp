@@ -14,10 +14,10 @@
 #include "base/text_encoding.hpp"
 #include "base/utc_time.hpp"
 #include "keys/certificate_files.hpp"
-#include "node/folder/config_edit.hpp"
-#include "node/folder/paths.hpp"
-#include "node/folder/revocation/damaged_policy.hpp"
-#include "node/folder/revocation/revocation_record.hpp"
+#include "node/config/config_edit.hpp"
+#include "node/config/paths.hpp"
+#include "node/revocation/damaged_policy.hpp"
+#include "node/revocation/revocation_record.hpp"
 #include "os/files.hpp"
 
 namespace hanse::admin {

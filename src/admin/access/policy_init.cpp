@@ -8,7 +8,7 @@
 #include "admin/layout/starter_policy.hpp"
 #include "admin/site/site_change.hpp"
 #include "base/display/name_list.hpp"
-#include "node/folder/paths.hpp"
+#include "node/config/paths.hpp"
 #include "os/files.hpp"
 
 namespace hanse::admin {

@@ -13,7 +13,7 @@
 #include "base/hex.hpp"
 #include "base/lower_case.hpp"
 #include "base/text_encoding.hpp"
-#include "node/folder/revocation/revocation_record.hpp"
+#include "node/revocation/revocation_record.hpp"
 
 namespace hanse::admin {
 namespace {

@@ -12,7 +12,7 @@
 #include "base/utc_time.hpp"
 #include "crypto/x509/x509_revocation.hpp"
 #include "keys/certificate_files.hpp"
-#include "node/folder/revocation/revocation_record.hpp"
+#include "node/revocation/revocation_record.hpp"
 
 namespace hanse::admin {
 namespace {

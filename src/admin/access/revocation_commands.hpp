@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// Lists and lifts the entries of the nodes' records of revocations (node/folder/revocation/revocations.hpp).
+// Lists and lifts the entries of the nodes' records of revocations (node/revocation/revocations.hpp).
 #pragma once
 
 #include "admin/access/policy_change.hpp"
-#include "node/folder/revocation/revocations.hpp"
+#include "node/revocation/revocations.hpp"
 
 namespace hanse::admin {
 

@@ -12,7 +12,7 @@
 #include "admin/layout/chain_files.hpp"
 #include "admin/pki/web3_certificates.hpp"
 #include "base/temporary_folder.hpp"
-#include "node/folder/config_edit.hpp"
+#include "node/config/config_edit.hpp"
 #include "os/files.hpp"
 
 namespace hanse::admin {

@@ -9,7 +9,7 @@
 #include "admin/process/node_problems.hpp"
 #include "admin/process/site_journal.hpp"
 #include "admin/site/site_change.hpp"
-#include "node/folder/group_status.hpp"
+#include "node/config/group_status.hpp"
 #include "node/journal/change_journal.hpp"
 #include "server/lock/node_lock.hpp"
 

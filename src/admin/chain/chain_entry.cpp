@@ -17,10 +17,10 @@
 #include "keys/key_file.hpp"
 #include "keys/pem_file.hpp"
 #include "net/address.hpp"
-#include "node/folder/config_edit.hpp"
-#include "node/folder/group_status.hpp"
-#include "node/folder/paths.hpp"
-#include "node/folder/store_state.hpp"
+#include "node/config/config_edit.hpp"
+#include "node/config/group_status.hpp"
+#include "node/config/paths.hpp"
+#include "node/stores/store_state.hpp"
 #include "os/files.hpp"
 
 namespace hanse::admin {

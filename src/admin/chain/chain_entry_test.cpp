@@ -16,7 +16,7 @@
 #include "keys/certificate_files.hpp"
 #include "keys/key_file.hpp"
 #include "net/tls/tls.hpp"
-#include "node/folder/config_edit.hpp"
+#include "node/config/config_edit.hpp"
 #include "os/files.hpp"
 
 namespace hanse::admin {

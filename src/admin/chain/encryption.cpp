@@ -5,7 +5,7 @@
 #include "admin/layout/chain_config.hpp"
 #include "admin/layout/chain_files.hpp"
 #include "keys/encryption/encrypted_pem.hpp"
-#include "node/folder/encrypted_node.hpp"
+#include "node/stores/encrypted_node.hpp"
 #include "os/files.hpp"
 
 namespace hanse::admin {

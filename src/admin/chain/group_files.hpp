@@ -6,7 +6,7 @@
 
 #include "admin/layout/local_node.hpp"
 #include "base/notify.hpp"
-#include "node/folder/group_status.hpp"
+#include "node/config/group_status.hpp"
 #include "protocol/genesis.hpp"
 
 namespace hanse::admin {

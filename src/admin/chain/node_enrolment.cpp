@@ -10,7 +10,7 @@
 #include "crypto/x509/x509.hpp"
 #include "keys/key_file.hpp"
 #include "keys/pem_file.hpp"
-#include "node/folder/paths.hpp"
+#include "node/config/paths.hpp"
 #include "os/files.hpp"
 
 namespace hanse::admin {

@@ -14,7 +14,7 @@
 #include "base/utc_time.hpp"
 #include "keys/key_file.hpp"
 #include "net/address.hpp"
-#include "node/folder/paths.hpp"
+#include "node/config/paths.hpp"
 #include "node/journal/change_journal.hpp"
 #include "os/files.hpp"
 

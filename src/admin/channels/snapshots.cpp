@@ -13,7 +13,7 @@
 #include "fabric/snapshot/import.hpp"
 #include "fabric/snapshot/join_progress.hpp"
 #include "fabric/wire/snapshot.hpp"
-#include "node/folder/encrypted_node.hpp"
+#include "node/stores/encrypted_node.hpp"
 #include "os/disk_usage.hpp"
 #include "os/files.hpp"
 #include "server/lock/node_lock.hpp"

@@ -21,14 +21,14 @@
 #include "admin/process/node_problems.hpp"
 #include "admin/process/settings_in_force.hpp"
 #include "base/utc_time.hpp"
-#include "node/folder/folder_access.hpp"
-#include "node/folder/group_status.hpp"
-#include "node/folder/paths.hpp"
+#include "node/config/group_status.hpp"
+#include "node/config/paths.hpp"
+#include "node/stores/folder_access.hpp"
 #include "os/poll_until.hpp"
 #include "protocol/genesis.hpp"
+#include "server/backup/channels.hpp"
 #include "server/console/alerts/alerts.hpp"
 #include "server/lock/node_lock.hpp"
-#include "server/process/channels.hpp"
 
 namespace hanse::admin {
 namespace {

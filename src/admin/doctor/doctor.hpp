@@ -11,8 +11,8 @@
 #include <string>
 #include <vector>
 
-#include "node/folder/channel_reports.hpp"
-#include "node/folder/node_config.hpp"
+#include "node/config/node_config.hpp"
+#include "node/stores/channel_reports.hpp"
 
 namespace hanse::admin {
 

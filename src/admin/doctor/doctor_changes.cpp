@@ -12,7 +12,7 @@
 #include "crypto/x509/x509_keys.hpp"
 #include "keys/certificate_files.hpp"
 #include "keys/pem_file.hpp"
-#include "node/folder/paths.hpp"
+#include "node/config/paths.hpp"
 #include "node/journal/change_journal.hpp"
 
 namespace hanse::admin {

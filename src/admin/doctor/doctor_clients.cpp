@@ -13,10 +13,10 @@
 #include "base/config_file.hpp"
 #include "base/display/name_list.hpp"
 #include "base/utc_time.hpp"
-#include "node/folder/certificates.hpp"
-#include "node/folder/paths.hpp"
-#include "node/folder/revocation/revocation_record.hpp"
+#include "node/config/certificates.hpp"
+#include "node/config/paths.hpp"
 #include "node/group/health/expiry.hpp"
+#include "node/revocation/revocation_record.hpp"
 
 namespace hanse::admin {
 namespace {

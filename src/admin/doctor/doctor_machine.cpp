@@ -10,7 +10,7 @@
 #include "admin/doctor/doctor.hpp"
 #include "admin/doctor/thresholds.hpp"
 #include "net/http/http_server.hpp"
-#include "node/folder/paths.hpp"
+#include "node/config/paths.hpp"
 
 namespace hanse::admin {
 namespace {

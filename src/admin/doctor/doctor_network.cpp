@@ -22,8 +22,8 @@
 #include "admin/site/site_standby.hpp"
 #include "base/display/name_list.hpp"
 #include "net/address.hpp"
-#include "node/folder/group_status.hpp"
-#include "server/process/stale_access.hpp"
+#include "node/config/group_status.hpp"
+#include "server/standby/stale_access.hpp"
 
 namespace hanse::admin {
 namespace {

@@ -5,8 +5,8 @@
 #include "admin/access/test_access_chain.hpp"
 #include "base/hex.hpp"
 #include "base/utc_time.hpp"
-#include "node/folder/encrypted_node.hpp"
-#include "node/folder/recovery/backup_series.hpp"
+#include "node/stores/encrypted_node.hpp"
+#include "node/stores/recovery/backup_series.hpp"
 #include "testing/source_dir.hpp"
 
 namespace hanse::admin {

@@ -6,7 +6,7 @@
 #include "admin/doctor/doctor.hpp"
 #include "admin/process/site_health.hpp"
 #include "net/io.hpp"
-#include "server/process/stale_access.hpp"
+#include "server/standby/stale_access.hpp"
 
 namespace hanse::admin {
 namespace {

@@ -17,7 +17,7 @@
 #include "base/temporary_folder.hpp"
 #include "crypto/x509/x509.hpp"
 #include "keys/key_file.hpp"
-#include "node/folder/pending_operation.hpp"
+#include "node/stores/pending_operation.hpp"
 #include "os/files.hpp"
 #include "protocol/ports/health_port.hpp"
 #include "storage/kv/format.hpp"

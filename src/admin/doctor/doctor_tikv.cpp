@@ -6,7 +6,7 @@
 
 #include "admin/doctor/doctor.hpp"
 #include "admin/storage/ledger_storage.hpp"
-#include "node/folder/open_store.hpp"
+#include "node/stores/open_store.hpp"
 
 namespace hanse::admin {
 namespace {

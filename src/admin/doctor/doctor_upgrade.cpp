@@ -10,7 +10,7 @@
 #include "access/sdk/client.hpp"
 #include "admin/layout/site_folder.hpp"
 #include "admin/process/node_client.hpp"
-#include "node/folder/backup_settings.hpp"
+#include "node/config/backup_settings.hpp"
 #include "os/files.hpp"
 #include "protocol/genesis.hpp"
 #include "protocol/transactions/identity.hpp"

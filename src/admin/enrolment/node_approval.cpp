@@ -19,7 +19,7 @@
 #include "base/utc_time.hpp"
 #include "crypto/x509/x509_keys.hpp"
 #include "crypto/x509/x509_server.hpp"
-#include "node/folder/paths.hpp"
+#include "node/config/paths.hpp"
 #include "node/journal/change_journal.hpp"
 #include "os/files.hpp"
 

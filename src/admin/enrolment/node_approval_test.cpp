@@ -15,7 +15,7 @@
 #include "base/hex.hpp"
 #include "base/temporary_folder.hpp"
 #include "keys/certificate_files.hpp"
-#include "node/folder/paths.hpp"
+#include "node/config/paths.hpp"
 #include "os/files.hpp"
 
 namespace hanse::admin {

@@ -10,7 +10,7 @@
 #include "client/requests/account_store.hpp"
 #include "client/requests/built_in_calls.hpp"
 #include "computing/precompiled/governance/committee_record.hpp"
-#include "node/folder/paths.hpp"
+#include "node/config/paths.hpp"
 
 namespace hanse::admin {
 namespace {

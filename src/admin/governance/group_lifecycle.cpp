@@ -7,8 +7,8 @@
 #include "admin/process/node_problems.hpp"
 #include "admin/process/pair_checks.hpp"
 #include "admin/process/site_journal.hpp"
-#include "node/folder/closed_group.hpp"
-#include "node/folder/open_store.hpp"
+#include "node/stores/closed_group.hpp"
+#include "node/stores/open_store.hpp"
 
 namespace hanse::admin {
 namespace {

@@ -9,7 +9,7 @@
 #include "admin/layout/chain_files.hpp"
 #include "admin/process/node_pair.hpp"
 #include "base/config_file.hpp"
-#include "node/folder/memory_budget.hpp"
+#include "node/config/memory_budget.hpp"
 
 namespace hanse::admin {
 namespace {

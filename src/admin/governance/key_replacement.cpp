@@ -19,7 +19,7 @@
 #include "base/hex.hpp"
 #include "keys/key_file.hpp"
 #include "keys/pem_file.hpp"
-#include "node/folder/group_status.hpp"
+#include "node/config/group_status.hpp"
 #include "node/journal/change_journal.hpp"
 #include "os/poll_until.hpp"
 

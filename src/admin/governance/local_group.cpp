@@ -6,7 +6,7 @@
 
 #include "admin/governance/signed_act.hpp"
 #include "admin/process/node_pair.hpp"
-#include "node/folder/group_status.hpp"
+#include "node/config/group_status.hpp"
 
 namespace hanse::admin {
 

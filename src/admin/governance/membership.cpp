@@ -16,9 +16,9 @@
 #include "admin/process/quorum_check.hpp"
 #include "base/hex.hpp"
 #include "keys/key_file.hpp"
-#include "node/folder/group_status.hpp"
-#include "node/folder/open_store.hpp"
+#include "node/config/group_status.hpp"
 #include "node/journal/change_journal.hpp"
+#include "node/stores/open_store.hpp"
 #include "os/files.hpp"
 
 namespace hanse::admin {

@@ -9,7 +9,7 @@
 #include "admin/chain/organisation.hpp"
 #include "base/hex.hpp"
 #include "keys/key_file.hpp"
-#include "node/folder/paths.hpp"
+#include "node/config/paths.hpp"
 #include "os/files.hpp"
 
 namespace hanse::admin {

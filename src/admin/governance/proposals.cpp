@@ -19,7 +19,7 @@
 #include "client/requests/abi_text.hpp"
 #include "client/requests/built_in_calls.hpp"
 #include "keys/key_file.hpp"
-#include "node/folder/paths.hpp"
+#include "node/config/paths.hpp"
 #include "protocol/rotation.hpp"
 
 namespace hanse::admin {

@@ -14,7 +14,7 @@
 #include "client/requests/built_in_calls.hpp"
 #include "computing/precompiled/governance/members.hpp"
 #include "keys/device/device_key.hpp"
-#include "node/folder/paths.hpp"
+#include "node/config/paths.hpp"
 #include "os/files.hpp"
 
 namespace hanse::admin {

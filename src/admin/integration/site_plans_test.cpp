@@ -14,7 +14,7 @@
 #include "base/temporary_folder.hpp"
 #include "crypto/x509/x509_revocation.hpp"
 #include "keys/certificate_files.hpp"
-#include "node/folder/config_edit.hpp"
+#include "node/config/config_edit.hpp"
 #include "os/files.hpp"
 #include "testing/saved_text.hpp"
 

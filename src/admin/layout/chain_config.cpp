@@ -8,7 +8,7 @@
 #include "base/hex.hpp"
 #include "client/requests/test_accounts.hpp"
 #include "net/address.hpp"
-#include "node/folder/memory_budget.hpp"
+#include "node/config/memory_budget.hpp"
 #include "protocol/rotation.hpp"
 
 namespace hanse::admin {

@@ -8,7 +8,7 @@
 #include <ranges>
 
 #include "admin/layout/chain_config.hpp"
-#include "node/folder/paths.hpp"
+#include "node/config/paths.hpp"
 
 namespace hanse::admin {
 namespace {

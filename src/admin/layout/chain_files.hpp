@@ -4,7 +4,7 @@
 //
 //   ca/ca.crt ca.key                  the chain's certificate authority
 //   sdk/ca.crt sdk.crt sdk.key        for programs that connect over TLS: client_files.hpp
-//   node<i>/config.ini                node/folder/node_config.hpp
+//   node<i>/config.ini                node/config/node_config.hpp
 //   node<i>/conf/ca.crt tls.crt tls.key
 //   node<i>/groups/<id>/genesis node.key       one folder a group; the node adds data/
 //   node<i>/groups/<id>/governor.pem           in a governed group: signs for the node's organisation
@@ -20,7 +20,7 @@
 #include "base/result.hpp"
 #include "crypto/suite.hpp"
 #include "keys/encryption/key_service.hpp"
-#include "node/folder/node_config.hpp"
+#include "node/config/node_config.hpp"
 #include "protocol/consensus_kind.hpp"
 
 namespace hanse::admin {

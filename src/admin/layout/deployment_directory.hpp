@@ -8,7 +8,7 @@
 #include <vector>
 
 #include "admin/layout/chain_files.hpp"
-#include "node/folder/paths.hpp"
+#include "node/config/paths.hpp"
 
 namespace hanse::admin {
 

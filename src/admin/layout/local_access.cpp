@@ -12,7 +12,7 @@
 #include "base/utc_time.hpp"
 #include "crypto/x509/x509.hpp"
 #include "keys/pem_file.hpp"
-#include "node/folder/node_config.hpp"
+#include "node/config/node_config.hpp"
 #include "os/files.hpp"
 
 namespace hanse::admin {

@@ -13,7 +13,7 @@
 #include "admin/layout/deployment_directory.hpp"
 #include "admin/layout/site_addresses.hpp"
 #include "base/text_encoding.hpp"
-#include "node/folder/revocation/damaged_policy.hpp"
+#include "node/revocation/damaged_policy.hpp"
 #include "os/files.hpp"
 
 namespace hanse::admin {

@@ -3,8 +3,8 @@
 // The settings that a new service takes from its node.
 #pragma once
 
-#include "node/folder/node_config.hpp"
-#include "node/folder/service_config.hpp"
+#include "node/config/node_config.hpp"
+#include "node/config/service_config.hpp"
 
 namespace hanse::admin {
 

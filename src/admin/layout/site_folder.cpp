@@ -9,7 +9,7 @@
 #include "admin/layout/chain_files.hpp"
 #include "base/config_file.hpp"
 #include "base/text_encoding.hpp"
-#include "node/folder/paths.hpp"
+#include "node/config/paths.hpp"
 #include "os/files.hpp"
 #include "server/lock/node_lock.hpp"
 

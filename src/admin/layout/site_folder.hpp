@@ -15,8 +15,8 @@
 
 #include <sys/types.h>
 
-#include "node/folder/node_config.hpp"
-#include "node/folder/service_config.hpp"
+#include "node/config/node_config.hpp"
+#include "node/config/service_config.hpp"
 
 namespace hanse::admin {
 

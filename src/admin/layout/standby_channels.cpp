@@ -5,8 +5,8 @@
 #include <filesystem>
 
 #include "base/config_file.hpp"
-#include "node/folder/channel_stores.hpp"
-#include "node/folder/config_edit.hpp"
+#include "node/config/config_edit.hpp"
+#include "node/stores/channel_stores.hpp"
 #include "os/files.hpp"
 
 namespace hanse::admin {

@@ -8,11 +8,11 @@
 #include "admin/layout/policy_holders.hpp"
 #include "admin/layout/standby_channels.hpp"
 #include "net/tls/tls.hpp"
-#include "node/folder/backup_settings.hpp"
-#include "node/folder/channel_stores.hpp"
-#include "node/folder/encrypted_node.hpp"
-#include "node/folder/group_status.hpp"
-#include "node/folder/revocation/revocation_record.hpp"
+#include "node/config/backup_settings.hpp"
+#include "node/config/group_status.hpp"
+#include "node/revocation/revocation_record.hpp"
+#include "node/stores/channel_stores.hpp"
+#include "node/stores/encrypted_node.hpp"
 #include "os/files.hpp"
 
 namespace hanse::admin {

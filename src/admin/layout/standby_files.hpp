@@ -4,8 +4,8 @@
 #pragma once
 
 #include "admin/layout/site_folder.hpp"
-#include "node/folder/revocation/revocations.hpp"
 #include "node/journal/staged_files.hpp"
+#include "node/revocation/revocations.hpp"
 
 namespace hanse::admin {
 

@@ -17,7 +17,7 @@
 #include "keys/certificate_files.hpp"
 #include "keys/password.hpp"
 #include "keys/pem_file.hpp"
-#include "node/folder/paths.hpp"
+#include "node/config/paths.hpp"
 #include "node/journal/change_journal.hpp"
 #include "os/files.hpp"
 

@@ -11,8 +11,8 @@
 #include "admin/process/node_pair.hpp"
 #include "keys/pem_file.hpp"
 #include "net/tls/tls.hpp"
-#include "node/folder/config_edit.hpp"
-#include "node/folder/paths.hpp"
+#include "node/config/config_edit.hpp"
+#include "node/config/paths.hpp"
 #include "os/files.hpp"
 
 namespace hanse::admin {

@@ -10,8 +10,8 @@
 
 #include "admin/layout/site_folder.hpp"
 #include "net/tls/tls.hpp"
-#include "node/folder/config_edit.hpp"
-#include "node/folder/node_config.hpp"
+#include "node/config/config_edit.hpp"
+#include "node/config/node_config.hpp"
 #include "node/journal/staged_files.hpp"
 
 namespace hanse::admin {

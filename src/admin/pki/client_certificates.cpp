@@ -7,7 +7,7 @@
 #include "admin/pki/pki_change.hpp"
 #include "base/utc_time.hpp"
 #include "keys/pem_file.hpp"
-#include "node/folder/paths.hpp"
+#include "node/config/paths.hpp"
 #include "os/files.hpp"
 
 namespace hanse::admin {

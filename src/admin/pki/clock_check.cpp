@@ -17,7 +17,7 @@
 #include "base/metric_series.hpp"
 #include "base/utc_time.hpp"
 #include "crypto/x509/x509.hpp"
-#include "node/folder/paths.hpp"
+#include "node/config/paths.hpp"
 #include "server/lock/node_lock.hpp"
 
 namespace hanse::admin {

@@ -12,8 +12,8 @@
 #include "keys/certificate_files.hpp"
 #include "keys/pem_file.hpp"
 #include "net/tls/tls.hpp"
-#include "node/folder/paths.hpp"
-#include "node/folder/revocation/revocation_record.hpp"
+#include "node/config/paths.hpp"
+#include "node/revocation/revocation_record.hpp"
 #include "os/files.hpp"
 
 namespace hanse::admin {

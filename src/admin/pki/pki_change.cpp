@@ -14,9 +14,9 @@
 #include "admin/pki/reload.hpp"
 #include "admin/pki/trust_quorum.hpp"
 #include "keys/pem_file.hpp"
-#include "node/folder/paths.hpp"
-#include "node/folder/revocation/revocation_record.hpp"
+#include "node/config/paths.hpp"
 #include "node/journal/change_journal.hpp"
+#include "node/revocation/revocation_record.hpp"
 
 namespace hanse::admin {
 namespace {

@@ -11,7 +11,7 @@
 #include "admin/process/settings_in_force.hpp"
 #include "base/metric_series.hpp"
 #include "base/utc_time.hpp"
-#include "node/folder/revocation/revocation_record.hpp"
+#include "node/revocation/revocation_record.hpp"
 #include "os/poll_until.hpp"
 
 namespace hanse::admin {

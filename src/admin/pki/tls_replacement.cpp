@@ -10,7 +10,7 @@
 #include "admin/pki/web3_certificates.hpp"
 #include "crypto/x509/x509_keys.hpp"
 #include "keys/pem_file.hpp"
-#include "node/folder/paths.hpp"
+#include "node/config/paths.hpp"
 
 namespace hanse::admin {
 namespace {

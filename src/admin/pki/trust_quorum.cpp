@@ -12,8 +12,8 @@
 #include "crypto/x509/x509_revocation.hpp"
 #include "keys/certificate_files.hpp"
 #include "keys/key_file.hpp"
-#include "node/folder/group_status.hpp"
-#include "node/folder/revocation/revocation_record.hpp"
+#include "node/config/group_status.hpp"
+#include "node/revocation/revocation_record.hpp"
 
 namespace hanse::admin {
 namespace {

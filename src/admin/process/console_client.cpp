@@ -9,7 +9,7 @@
 #include "keys/password.hpp"
 #include "net/address.hpp"
 #include "net/http/http_client.hpp"
-#include "node/folder/node_config.hpp"
+#include "node/config/node_config.hpp"
 #include "os/files.hpp"
 
 namespace hanse::admin {

@@ -7,7 +7,7 @@
 
 #include "access/rpc/process_status.hpp"
 #include "net/http/http_message.hpp"
-#include "node/folder/node_config.hpp"
+#include "node/config/node_config.hpp"
 
 namespace hanse::admin {
 

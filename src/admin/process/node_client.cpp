@@ -15,7 +15,7 @@
 #include "computing/precompiled/governance/members.hpp"
 #include "keys/key_file.hpp"
 #include "net/client/credential_settings.hpp"
-#include "node/folder/group_status.hpp"
+#include "node/config/group_status.hpp"
 #include "server/lock/node_lock.hpp"
 
 namespace hanse::admin {

@@ -10,7 +10,7 @@
 #include "admin/process/member_change.hpp"
 #include "base/result.hpp"
 #include "net/client/server_url.hpp"
-#include "node/folder/node_config.hpp"
+#include "node/config/node_config.hpp"
 #include "protocol/group_config.hpp"
 
 namespace hanse::admin {

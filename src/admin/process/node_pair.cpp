@@ -7,11 +7,11 @@
 
 #include "admin/process/monitoring_client.hpp"
 #include "admin/process/node_client.hpp"
-#include "node/folder/group_status.hpp"
-#include "node/folder/open_store.hpp"
-#include "node/folder/promotion.hpp"
+#include "node/config/group_status.hpp"
+#include "node/stores/open_store.hpp"
+#include "node/stores/promotion.hpp"
 #include "os/poll_until.hpp"
-#include "server/process/stale_access.hpp"
+#include "server/standby/stale_access.hpp"
 
 namespace hanse::admin {
 namespace {

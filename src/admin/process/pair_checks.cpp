@@ -4,9 +4,9 @@
 
 #include "admin/process/node_pair.hpp"
 #include "admin/process/site_journal.hpp"
-#include "node/folder/group_status.hpp"
-#include "node/folder/open_store.hpp"
-#include "node/folder/promotion.hpp"
+#include "node/config/group_status.hpp"
+#include "node/stores/open_store.hpp"
+#include "node/stores/promotion.hpp"
 
 namespace hanse::admin {
 namespace {

@@ -19,7 +19,7 @@
 #include "admin/process/site_health.hpp"
 #include "base/temporary_folder.hpp"
 #include "keys/key_file.hpp"
-#include "node/folder/group_status.hpp"
+#include "node/config/group_status.hpp"
 #include "os/files.hpp"
 #include "os/own_program.hpp"
 #include "os/poll_until.hpp"

@@ -8,9 +8,9 @@
 #include "admin/layout/site_addresses.hpp"
 #include "admin/process/monitoring_client.hpp"
 #include "admin/process/node_pair.hpp"
-#include "node/folder/channel_stores.hpp"
-#include "node/folder/group_status.hpp"
-#include "node/folder/paths.hpp"
+#include "node/config/group_status.hpp"
+#include "node/config/paths.hpp"
+#include "node/stores/channel_stores.hpp"
 
 namespace hanse::admin {
 namespace {

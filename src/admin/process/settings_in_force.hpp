@@ -5,7 +5,7 @@
 #pragma once
 
 #include "admin/layout/site_folder.hpp"
-#include "node/folder/settings/running_settings.hpp"
+#include "node/settings/running_settings.hpp"
 
 namespace hanse::admin {
 

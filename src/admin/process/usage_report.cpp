@@ -14,7 +14,7 @@
 #include "admin/process/node_pair.hpp"
 #include "codec/json_writer.hpp"
 #include "net/client/credential_settings.hpp"
-#include "node/folder/group_status.hpp"
+#include "node/config/group_status.hpp"
 
 namespace hanse::admin {
 namespace {

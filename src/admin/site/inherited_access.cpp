@@ -15,8 +15,8 @@
 #include "crypto/x509/x509_server.hpp"
 #include "net/address.hpp"
 #include "net/tls/tls.hpp"
-#include "node/folder/config_edit.hpp"
-#include "node/folder/paths.hpp"
+#include "node/config/config_edit.hpp"
+#include "node/config/paths.hpp"
 #include "os/files.hpp"
 
 namespace hanse::admin {

@@ -6,7 +6,7 @@
 
 #include "admin/site/site_change.hpp"
 #include "crypto/x509/x509.hpp"
-#include "node/folder/config_edit.hpp"
+#include "node/config/config_edit.hpp"
 #include "node/journal/folder_writer.hpp"
 
 namespace hanse::admin {

@@ -9,7 +9,7 @@
 #include "admin/layout/site_folder.hpp"
 #include "admin/pki/certificate_files.hpp"
 #include "base/notify.hpp"
-#include "node/folder/config_edit.hpp"
+#include "node/config/config_edit.hpp"
 #include "os/file_descriptor.hpp"
 
 namespace hanse::admin {

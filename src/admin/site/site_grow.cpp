@@ -13,7 +13,7 @@
 #include "admin/site/site_authority.hpp"
 #include "admin/site/site_plans.hpp"
 #include "keys/key_file.hpp"
-#include "node/folder/config_edit.hpp"
+#include "node/config/config_edit.hpp"
 #include "os/files.hpp"
 
 namespace hanse::admin {

@@ -10,7 +10,7 @@
 #include "admin/site/site_standby.hpp"
 #include "base/config_file.hpp"
 #include "base/display/name_list.hpp"
-#include "node/folder/config_edit.hpp"
+#include "node/config/config_edit.hpp"
 
 namespace hanse::admin {
 namespace {

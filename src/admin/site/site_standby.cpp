@@ -16,11 +16,11 @@
 #include "keys/encryption/node_keys.hpp"
 #include "keys/key_file.hpp"
 #include "keys/pem_file.hpp"
-#include "node/folder/config_edit.hpp"
-#include "node/folder/encrypted_node.hpp"
-#include "node/folder/promotion.hpp"
+#include "node/config/config_edit.hpp"
+#include "node/stores/encrypted_node.hpp"
+#include "node/stores/promotion.hpp"
 #include "os/files.hpp"
-#include "server/process/stale_access.hpp"
+#include "server/standby/stale_access.hpp"
 
 namespace hanse::admin {
 namespace {

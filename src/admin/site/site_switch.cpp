@@ -9,10 +9,10 @@
 #include "admin/site/site_standby.hpp"
 #include "admin/site/standby_fitness.hpp"
 #include "base/display/name_list.hpp"
-#include "node/folder/promotion.hpp"
+#include "node/stores/promotion.hpp"
 #include "os/poll_until.hpp"
+#include "server/backup/channels.hpp"
 #include "server/lock/node_lock.hpp"
-#include "server/process/channels.hpp"
 
 namespace hanse::admin {
 namespace {

@@ -11,7 +11,7 @@ namespace hanse::admin {
 Result<void> check_standby_is_fit(const LocalProcess& process);
 
 // Lets the process in `folder` serve with its own access files, although its former primary had other ones
-// (server/process/stale_access.hpp). Errors: not_found (nothing is recorded), io.
+// (server/standby/stale_access.hpp). Errors: not_found (nothing is recorded), io.
 Result<CertificateReport> accept_access_files(const std::string& folder);
 
 }  // namespace hanse::admin

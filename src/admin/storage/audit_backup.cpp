@@ -12,8 +12,8 @@
 #include "access/auth/audit/audit_checkpoint.hpp"
 #include "access/auth/audit/audit_log.hpp"
 #include "admin/layout/site_folder.hpp"
-#include "node/folder/paths.hpp"
-#include "node/folder/store_directory.hpp"
+#include "node/config/paths.hpp"
+#include "node/stores/store_directory.hpp"
 #include "os/files.hpp"
 
 namespace hanse::admin {

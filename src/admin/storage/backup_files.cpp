@@ -9,8 +9,8 @@
 #include <ranges>
 
 #include "base/text_encoding.hpp"
-#include "node/folder/encrypted_node.hpp"
-#include "node/folder/paths.hpp"
+#include "node/config/paths.hpp"
+#include "node/stores/encrypted_node.hpp"
 #include "os/directories.hpp"
 #include "os/file_descriptor.hpp"
 #include "os/files.hpp"

@@ -15,7 +15,7 @@
 #include <span>
 
 #include "keys/encryption/key_ring.hpp"
-#include "node/folder/node_config.hpp"
+#include "node/config/node_config.hpp"
 
 namespace hanse::admin {
 

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// Adds a backup to a node's series (node/folder/recovery/backup_series.hpp), and deletes the oldest ones. A schedule
+// Adds a backup to a node's series (node/stores/recovery/backup_series.hpp), and deletes the oldest ones. A schedule
 // runs this in a child process.
 #pragma once
 

@@ -7,8 +7,8 @@
 #include "admin/process/node_pair.hpp"
 #include "base/hex.hpp"
 #include "node/archive/prove.hpp"
-#include "node/folder/pending_operation.hpp"
 #include "node/proof/describe_proof.hpp"
+#include "node/stores/pending_operation.hpp"
 #include "os/files.hpp"
 
 namespace hanse::admin {

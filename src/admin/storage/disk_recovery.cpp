@@ -13,10 +13,10 @@
 #include "admin/storage/history_checks.hpp"
 #include "admin/storage/ledger_copies.hpp"
 #include "codec/tars.hpp"
-#include "node/folder/group_status.hpp"
-#include "node/folder/open_store.hpp"
-#include "node/folder/pending_operation.hpp"
-#include "node/folder/store_identity.hpp"
+#include "node/config/group_status.hpp"
+#include "node/stores/open_store.hpp"
+#include "node/stores/pending_operation.hpp"
+#include "node/stores/store_identity.hpp"
 #include "os/files.hpp"
 
 namespace hanse::admin {

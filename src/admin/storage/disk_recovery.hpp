@@ -5,7 +5,7 @@
 #pragma once
 
 #include "base/notify.hpp"
-#include "node/folder/recovery/quorum_recovery.hpp"
+#include "node/stores/recovery/quorum_recovery.hpp"
 
 namespace hanse::admin {
 

@@ -6,7 +6,7 @@
 
 #include "admin/storage/newest_history.hpp"
 #include "base/notify.hpp"
-#include "node/folder/recovery/restore_backup.hpp"
+#include "node/stores/recovery/restore_backup.hpp"
 
 namespace hanse::admin {
 

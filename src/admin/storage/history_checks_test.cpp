@@ -14,7 +14,7 @@
 #include "admin/storage/node_backup.hpp"
 #include "base/temporary_folder.hpp"
 #include "codec/tars.hpp"
-#include "node/folder/closed_group.hpp"
+#include "node/stores/closed_group.hpp"
 #include "scheduling/ordering/effects.hpp"
 #include "storage/ledger/test_block.hpp"
 

@@ -5,7 +5,7 @@
 #pragma once
 
 #include "admin/storage/newest_history.hpp"
-#include "node/folder/node_config.hpp"
+#include "node/config/node_config.hpp"
 #include "storage/kv/tikv/tikv_cluster.hpp"
 
 namespace hanse::admin {

@@ -4,9 +4,9 @@
 #pragma once
 
 #include "base/notify.hpp"
-#include "node/folder/recovery/move_ledger.hpp"
-#include "node/folder/recovery/restore_backup.hpp"
-#include "node/folder/store_state.hpp"
+#include "node/stores/recovery/move_ledger.hpp"
+#include "node/stores/recovery/restore_backup.hpp"
+#include "node/stores/store_state.hpp"
 #include "storage/kv/tikv/tikv_admin.hpp"
 
 namespace hanse::admin {

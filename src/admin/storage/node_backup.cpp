@@ -15,12 +15,12 @@
 #include "admin/storage/policy_backup.hpp"
 #include "admin/storage/sqlite_backup.hpp"
 #include "admin/storage/storage_audit.hpp"
-#include "node/folder/closed_group.hpp"
-#include "node/folder/group_status.hpp"
-#include "node/folder/open_store.hpp"
-#include "node/folder/paths.hpp"
-#include "node/folder/promotion.hpp"
-#include "node/folder/store_directory.hpp"
+#include "node/config/group_status.hpp"
+#include "node/config/paths.hpp"
+#include "node/stores/closed_group.hpp"
+#include "node/stores/open_store.hpp"
+#include "node/stores/promotion.hpp"
+#include "node/stores/store_directory.hpp"
 
 namespace hanse::admin {
 namespace {

@@ -5,7 +5,7 @@
 #pragma once
 
 #include "base/notify.hpp"
-#include "server/process/channels.hpp"
+#include "server/backup/channels.hpp"
 
 namespace hanse::admin {
 

@@ -6,7 +6,7 @@
 
 #include "base/notify.hpp"
 #include "keys/encryption/key_service.hpp"
-#include "node/folder/encrypted_node.hpp"
+#include "node/stores/encrypted_node.hpp"
 
 namespace hanse::admin {
 

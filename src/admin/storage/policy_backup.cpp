@@ -7,7 +7,7 @@
 #include "admin/layout/policy_holders.hpp"
 #include "base/config_file.hpp"
 #include "base/text_encoding.hpp"
-#include "node/folder/paths.hpp"
+#include "node/config/paths.hpp"
 #include "os/directories.hpp"
 #include "os/files.hpp"
 

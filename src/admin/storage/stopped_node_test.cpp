@@ -11,7 +11,7 @@
 #include "admin/storage/node_backup.hpp"
 #include "admin/storage/node_encryption.hpp"
 #include "base/temporary_folder.hpp"
-#include "node/folder/config_edit.hpp"
+#include "node/config/config_edit.hpp"
 #include "os/files.hpp"
 
 namespace hanse::admin {

@@ -6,8 +6,8 @@
 
 #include "admin/pki/certificate_files.hpp"
 #include "admin/pki/command_audit.hpp"
-#include "node/folder/node_config.hpp"
-#include "node/folder/paths.hpp"
+#include "node/config/node_config.hpp"
+#include "node/config/paths.hpp"
 #include "server/lock/new_files_owner.hpp"
 
 namespace hanse::admin {

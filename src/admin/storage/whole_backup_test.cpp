@@ -12,7 +12,7 @@
 #include "admin/storage/backup_rotation.hpp"
 #include "admin/storage/node_encryption.hpp"
 #include "admin/storage/storage_audit.hpp"
-#include "node/folder/recovery/backup_series.hpp"
+#include "node/stores/recovery/backup_series.hpp"
 #include "protocol/genesis.hpp"
 #include "server/console/database.hpp"
 #include "sqlite/statements.hpp"

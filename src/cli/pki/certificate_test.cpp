@@ -17,7 +17,7 @@
 #include "crypto/x509/x509_revocation.hpp"
 #include "keys/certificate_files.hpp"
 #include "net/tls/tls.hpp"
-#include "node/folder/certificates.hpp"
+#include "node/config/certificates.hpp"
 #include "node/group/health/expiry.hpp"
 #include "os/files.hpp"
 

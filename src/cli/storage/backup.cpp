@@ -7,7 +7,7 @@
 #include "cli/parser/risks.hpp"
 #include "cli/progress/progress_bar.hpp"
 #include "codec/json_writer.hpp"
-#include "server/process/backup_schedule.hpp"
+#include "server/backup/backup_schedule.hpp"
 
 namespace hanse::cli {
 namespace {

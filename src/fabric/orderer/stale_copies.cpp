@@ -3,7 +3,7 @@
 // Keeps an orderer whose database was rolled back from forking its channel.
 #include "fabric/consenter/rows.hpp"
 #include "fabric/orderer/ordered_channel.hpp"
-#include "node/folder/store_identity.hpp"
+#include "node/stores/store_identity.hpp"
 
 namespace hanse::fabric {
 

@@ -6,8 +6,8 @@
 #include <map>
 
 #include "base/config_file.hpp"
-#include "node/folder/channel_reports.hpp"
-#include "node/folder/recovery/restore_backup.hpp"
+#include "node/stores/channel_reports.hpp"
+#include "node/stores/recovery/restore_backup.hpp"
 #include "storage/kv/kv_store.hpp"
 
 namespace hanse::fabric {

@@ -3,7 +3,7 @@
 // Finds problems in a node's Fabric files. `hanse doctor` and the running node share these messages.
 #pragma once
 #include "fabric/service/credentials.hpp"
-#include "node/folder/channel_reports.hpp"
+#include "node/stores/channel_reports.hpp"
 #include "protocol/ports/health_port.hpp"
 
 namespace hanse::fabric {

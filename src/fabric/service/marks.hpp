@@ -4,7 +4,7 @@
 // orderer's mark has what a restore must know about the newest configuration that the orderer was in.
 #pragma once
 #include "fabric/config/channel_config.hpp"
-#include "node/folder/channel_stores.hpp"
+#include "node/stores/channel_stores.hpp"
 
 namespace hanse::fabric {
 

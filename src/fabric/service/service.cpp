@@ -21,8 +21,8 @@
 #include "fabric/service/problems.hpp"
 #include "fabric/service/waiting_packages.hpp"
 #include "net/http/http_server.hpp"
-#include "node/folder/encrypted_node.hpp"
-#include "node/folder/store_directory.hpp"
+#include "node/stores/encrypted_node.hpp"
+#include "node/stores/store_directory.hpp"
 #include "os/files.hpp"
 
 namespace hanse::fabric {

@@ -9,7 +9,7 @@
 #include "base/log.hpp"
 #include "base/metrics.hpp"
 #include "fabric/transport/stores.hpp"
-#include "node/folder/archive_config.hpp"
+#include "node/config/archive_config.hpp"
 #include "node/runtime/runtime.hpp"
 #include "protocol/ports/health_port.hpp"
 

@@ -12,7 +12,7 @@
 
 #include "fabric/chaincode/builder_settings.hpp"
 #include "fabric/transport/transport.hpp"
-#include "node/folder/channel_stores.hpp"
+#include "node/stores/channel_stores.hpp"
 
 namespace hanse::fabric {
 

@@ -13,7 +13,7 @@
 
 #include "base/log.hpp"
 #include "base/metrics.hpp"
-#include "node/folder/archive_config.hpp"
+#include "node/config/archive_config.hpp"
 #include "protocol/ports/health_port.hpp"
 
 namespace hanse::node::archive {

@@ -9,7 +9,7 @@
 #include <cstring>
 #include <filesystem>
 
-#include "node/folder/encrypted_node.hpp"
+#include "node/stores/encrypted_node.hpp"
 #include "os/file_lock.hpp"
 #include "os/files.hpp"
 

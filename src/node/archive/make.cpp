@@ -11,8 +11,8 @@
 #include <filesystem>
 
 #include "node/archive/directory.hpp"
-#include "node/folder/encrypted_node.hpp"
 #include "node/snapshot/recent_block.hpp"
+#include "node/stores/encrypted_node.hpp"
 #include "os/files.hpp"
 #include "storage/kv/erase_ranges.hpp"
 #include "storage/ledger/make_proof.hpp"

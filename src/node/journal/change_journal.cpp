@@ -17,7 +17,7 @@
 #include "base/display/shell_quote.hpp"
 #include "base/hex.hpp"
 #include "codec/tars.hpp"
-#include "node/folder/open_store.hpp"
+#include "node/stores/open_store.hpp"
 #include "os/file_lock.hpp"
 #include "os/files.hpp"
 #include "os/own_program.hpp"

@@ -15,8 +15,8 @@
 #include "crypto/suite.hpp"
 #include "keys/encryption/encrypted_pem.hpp"
 #include "keys/encryption/node_keys.hpp"
-#include "node/folder/open_store.hpp"
-#include "node/folder/paths.hpp"
+#include "node/config/paths.hpp"
+#include "node/stores/open_store.hpp"
 #include "os/files.hpp"
 
 namespace hanse::node {

@@ -6,8 +6,8 @@
 #include <limits>
 
 #include "codec/tars.hpp"
-#include "node/folder/recovery/ledger_copy.hpp"
-#include "node/folder/store_directory.hpp"
+#include "node/stores/recovery/ledger_copy.hpp"
+#include "node/stores/store_directory.hpp"
 #include "os/directories.hpp"
 #include "os/files.hpp"
 

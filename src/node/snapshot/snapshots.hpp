@@ -7,11 +7,11 @@
 
 #include <atomic>
 
-#include "node/folder/open_store.hpp"
 #include "node/group/group_host.hpp"
 #include "node/runtime/strand_queue.hpp"
 #include "node/snapshot/fetch.hpp"
 #include "node/snapshot/serve.hpp"
+#include "node/stores/open_store.hpp"
 
 namespace hanse::node {
 

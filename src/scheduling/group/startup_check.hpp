@@ -6,7 +6,7 @@
 //
 // The check applies if the database may be a copy, or if the sealer is a quorum by itself. Otherwise the votes of the
 // other sealers keep it from deciding a height twice. The host detects a possible copy
-// (node/folder/store_identity.hpp), and accepts connections from non-members until the check has passed.
+// (node/stores/store_identity.hpp), and accepts connections from non-members until the check has passed.
 #pragma once
 
 #include <set>

@@ -12,7 +12,7 @@
 #include "base/display/name_list.hpp"
 #include "crypto/tokens.hpp"
 #include "net/tls/tls.hpp"
-#include "node/folder/settings/running_settings.hpp"
+#include "node/settings/running_settings.hpp"
 #include "os/files.hpp"
 #include "server/console/api.hpp"
 #include "server/console/page_files.hpp"

@@ -4,7 +4,7 @@
 #pragma once
 
 #include "access/rpc/server.hpp"
-#include "node/folder/node_config.hpp"
+#include "node/config/node_config.hpp"
 #include "node/group/peers/network.hpp"
 #include "node/index/group_index.hpp"
 

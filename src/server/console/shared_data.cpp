@@ -4,7 +4,7 @@
 
 #include <sys/stat.h>
 
-#include "node/folder/paths.hpp"
+#include "node/config/paths.hpp"
 #include "server/console/database.hpp"
 
 namespace hanse::console {

@@ -5,7 +5,7 @@
 #pragma once
 
 #include "net/http/http_message.hpp"
-#include "node/folder/console_config.hpp"
+#include "node/config/console_config.hpp"
 #include "server/console/database.hpp"
 #include "server/console/login_throttle.hpp"
 

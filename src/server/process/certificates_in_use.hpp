@@ -6,7 +6,7 @@
 #include <mutex>
 
 #include "base/metrics.hpp"
-#include "node/folder/certificates.hpp"
+#include "node/config/certificates.hpp"
 
 namespace hanse::node {
 

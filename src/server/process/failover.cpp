@@ -14,15 +14,15 @@
 #include "base/utc_time.hpp"
 #include "fabric/service/credentials.hpp"
 #include "node/failover/settings_link.hpp"
-#include "node/folder/open_store.hpp"
-#include "node/folder/promotion.hpp"
-#include "node/folder/replaced_stores.hpp"
-#include "node/folder/settings/settings_sync.hpp"
+#include "node/settings/settings_sync.hpp"
+#include "node/stores/open_store.hpp"
+#include "node/stores/promotion.hpp"
+#include "node/stores/replaced_stores.hpp"
 #include "os/poll_until.hpp"
 #include "server/console/shared_data.hpp"
-#include "server/process/channel_replicas.hpp"
-#include "server/process/file_comparison.hpp"
 #include "server/process/group_slot.hpp"
+#include "server/standby/channel_replicas.hpp"
+#include "server/standby/file_comparison.hpp"
 
 namespace hanse::node {
 namespace {

@@ -5,10 +5,10 @@
 // serves clients, its console port reports only failover status.
 #pragma once
 
+#include "node/config/memory_budget.hpp"
+#include "node/config/node_config.hpp"
 #include "node/failover/pair.hpp"
-#include "node/folder/memory_budget.hpp"
-#include "node/folder/node_config.hpp"
-#include "server/process/stale_access.hpp"
+#include "server/standby/stale_access.hpp"
 
 namespace hanse::auth {
 class Gate;

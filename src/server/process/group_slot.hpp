@@ -7,13 +7,13 @@
 #include "access/rpc/server.hpp"
 #include "access/site/gateway_hub.hpp"
 #include "access/site/rpc_hub.hpp"
+#include "node/config/memory_budget.hpp"
+#include "node/config/node_config.hpp"
 #include "node/failover/pair.hpp"
-#include "node/folder/memory_budget.hpp"
-#include "node/folder/node_config.hpp"
-#include "node/folder/open_store.hpp"
 #include "node/group/group_host.hpp"
 #include "node/index/group_index.hpp"
 #include "node/runtime/lifetime_guard.hpp"
+#include "node/stores/open_store.hpp"
 
 namespace hanse::node {
 

@@ -6,12 +6,12 @@
 #include <csignal>
 
 #include "access/site/service.hpp"
+#include "node/config/service_config.hpp"
 #include "node/executors/executor_service.hpp"
-#include "node/folder/folder_access.hpp"
-#include "node/folder/revocation/revocation_record.hpp"
-#include "node/folder/service_config.hpp"
-#include "node/folder/settings/running_settings.hpp"
 #include "node/journal/change_journal.hpp"
+#include "node/revocation/revocation_record.hpp"
+#include "node/settings/running_settings.hpp"
+#include "node/stores/folder_access.hpp"
 #include "os/sd_notify.hpp"
 #include "server/lock/node_lock.hpp"
 #include "server/process/node_process.hpp"

@@ -5,7 +5,7 @@
 #pragma once
 
 #include "base/notify.hpp"
-#include "node/folder/node_config.hpp"
+#include "node/config/node_config.hpp"
 
 namespace hanse::node {
 

@@ -7,9 +7,9 @@
 #include "access/rpc/access_config.hpp"
 #include "access/rpc/facades.hpp"
 #include "net/tls/tls_reload.hpp"
-#include "node/folder/paths.hpp"
-#include "node/folder/revocation/damaged_policy.hpp"
-#include "node/folder/revocation/revocation_record.hpp"
+#include "node/config/paths.hpp"
+#include "node/revocation/damaged_policy.hpp"
+#include "node/revocation/revocation_record.hpp"
 #include "os/files.hpp"
 
 namespace hanse::node {

@@ -9,8 +9,8 @@
 #include "access/rpc/server.hpp"
 #include "access/site/messages.hpp"
 #include "access/site/service.hpp"
-#include "node/folder/node_config.hpp"
-#include "node/folder/revocation/revocations.hpp"
+#include "node/config/node_config.hpp"
+#include "node/revocation/revocations.hpp"
 
 namespace hanse::node {
 

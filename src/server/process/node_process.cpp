@@ -4,16 +4,16 @@
 
 #include "computing/executor/code_caches.hpp"
 #include "computing/vm/wasm.hpp"
-#include "node/folder/encrypted_node.hpp"
-#include "node/folder/folder_access.hpp"
-#include "node/folder/promotion.hpp"
-#include "node/folder/revocation/revocation_record.hpp"
+#include "node/revocation/revocation_record.hpp"
+#include "node/stores/encrypted_node.hpp"
+#include "node/stores/folder_access.hpp"
+#include "node/stores/promotion.hpp"
+#include "server/backup/channels.hpp"
+#include "server/fabric_pages/ca_pages.hpp"
+#include "server/fabric_pages/fabric_pages.hpp"
 #include "server/process/allocator.hpp"
-#include "server/process/ca_pages.hpp"
-#include "server/process/channel_replicas.hpp"
-#include "server/process/channels.hpp"
-#include "server/process/fabric_pages.hpp"
 #include "server/process/node_process_private.hpp"
+#include "server/standby/channel_replicas.hpp"
 
 namespace hanse::node {
 

@@ -8,8 +8,8 @@
 #include <cstdint>
 #include <memory>
 
+#include "node/config/node_config.hpp"
 #include "node/development/development_plan.hpp"
-#include "node/folder/node_config.hpp"
 
 namespace hanse::node {
 

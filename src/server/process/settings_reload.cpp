@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
 // Applies changed lists, certificates and policies to a running node, and publishes the settings that are in force.
-#include "server/process/channels.hpp"
+#include "server/backup/channels.hpp"
 #include "server/process/node_process_private.hpp"
 
 namespace hanse::node {

@@ -6,7 +6,7 @@
 #include "access/site/gateway_hub.hpp"
 #include "access/site/rpc_hub.hpp"
 #include "net/link/link.hpp"
-#include "node/folder/node_config.hpp"
+#include "node/config/node_config.hpp"
 
 namespace hanse::site {
 class ServiceListener;

@@ -12,7 +12,7 @@
 #include <map>
 #include <mutex>
 
-#include "node/folder/certificates.hpp"
+#include "node/config/certificates.hpp"
 #include "protocol/ports/health_port.hpp"
 
 namespace hanse::node {

@@ -14,7 +14,7 @@
 #include "keys/device/pkcs11_pin.hpp"
 #include "keys/password.hpp"
 #include "net/address.hpp"
-#include "node/folder/paths.hpp"
+#include "node/config/paths.hpp"
 #include "os/directories.hpp"
 #include "os/files.hpp"
 #include "os/sd_notify.hpp"

@@ -94,7 +94,7 @@ export function checkTable() {
   const ports = all(read('docs/reference/config.md'), /^\| `((?:\w+_)?port)` /gm);
   const policy = read('docs/reference/access-policy.md'), sectionOf = name => policy.split(`## \`${name}\``)[1].split('\n## ')[0];
   const kinds = [...all(policy, /^## `(\[.*\])`$/gm), ...['[access]', '[client NAME]'].flatMap(name => all(sectionOf(name), /^\| `(\w+)` /gm)),
-    ...all(read('src/node/folder/revocation/revocations.cpp'), /revocation_name\("(\w+)"/g).map(kind => `${kind}:`)];
+    ...all(read('src/node/revocation/revocations.cpp'), /revocation_name\("(\w+)"/g).map(kind => `${kind}:`)];
   assert(ports.length > 5 && kinds.length > 15, 'the reference pages have changed their format');
   assert.deepEqual(ports.filter(key => !kElsewhere[key] && !entryPoints.some(entry => entry.key === key)), [], 'ports that the table lacks');
   const covered = [...kNotCredentials, ...credentials.flatMap(one => one.covers)];

@@ -6,7 +6,7 @@
 #include "apps/deploy/agent/host_layout.hpp"
 #include "apps/deploy/agent/observation.hpp"
 #include "base/encoding/base64.hpp"
-#include "node/folder/paths.hpp"
+#include "node/config/paths.hpp"
 #include "node/journal/staged_files.hpp"
 #include "os/files.hpp"
 

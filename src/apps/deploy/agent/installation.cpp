@@ -15,10 +15,10 @@
 #include "apps/deploy/file/section.hpp"
 #include "base/encoding/base64.hpp"
 #include "base/utc_time.hpp"
-#include "node/folder/paths.hpp"
-#include "node/folder/promotion.hpp"
-#include "node/folder/revocation/revocation_record.hpp"
+#include "node/config/paths.hpp"
 #include "node/journal/staged_files.hpp"
+#include "node/revocation/revocation_record.hpp"
+#include "node/stores/promotion.hpp"
 #include "os/files.hpp"
 
 namespace hanse::deploy {

@@ -6,9 +6,9 @@
 
 #include "admin/storage/device_key_files.hpp"
 #include "admin/storage/node_encryption.hpp"
-#include "node/folder/paths.hpp"
-#include "node/folder/pending_operation.hpp"
+#include "node/config/paths.hpp"
 #include "node/journal/staged_files.hpp"
+#include "node/stores/pending_operation.hpp"
 
 namespace hanse::deploy {
 namespace {

@@ -11,7 +11,7 @@
 #include "crypto/x509/x509_text.hpp"
 #include "keys/device/device_key.hpp"
 #include "keys/key_file.hpp"
-#include "node/folder/paths.hpp"
+#include "node/config/paths.hpp"
 #include "node/journal/staged_files.hpp"
 
 namespace hanse::deploy {

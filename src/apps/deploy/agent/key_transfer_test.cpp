@@ -10,7 +10,7 @@
 #include "keys/device/pkcs11_test_token.hpp"
 #include "keys/encryption/encrypted_pem.hpp"
 #include "keys/key_file.hpp"
-#include "node/folder/paths.hpp"
+#include "node/config/paths.hpp"
 #include "node/journal/staged_files.hpp"
 
 namespace hanse::deploy {

@@ -12,7 +12,7 @@
 #include "codec/tars.hpp"
 #include "keys/device/device_key.hpp"
 #include "keys/key_file.hpp"
-#include "node/folder/paths.hpp"
+#include "node/config/paths.hpp"
 #include "protocol/ports/health_port.hpp"
 
 namespace hanse::deploy {

@@ -17,7 +17,7 @@
 #include "base/text_encoding.hpp"
 #include "crypto/x509/x509_keys.hpp"
 #include "keys/pem_file.hpp"
-#include "node/folder/paths.hpp"
+#include "node/config/paths.hpp"
 #include "os/files.hpp"
 #include "os/transfer.hpp"
 #include "server/lock/node_lock.hpp"

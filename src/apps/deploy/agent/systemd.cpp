@@ -8,7 +8,7 @@
 
 #include "base/config_file.hpp"
 #include "base/text_encoding.hpp"
-#include "node/folder/paths.hpp"
+#include "node/config/paths.hpp"
 #include "node/journal/staged_files.hpp"
 #include "os/files.hpp"
 

@@ -16,7 +16,7 @@
 #include "apps/deploy/file/section.hpp"
 #include "base/parse_int.hpp"
 #include "base/text_encoding.hpp"
-#include "node/folder/paths.hpp"
+#include "node/config/paths.hpp"
 #include "os/files.hpp"
 #include "os/memory.hpp"
 

@@ -7,7 +7,7 @@
 #include "admin/doctor/doctor.hpp"
 #include "admin/doctor/thresholds.hpp"
 #include "apps/deploy/check/survey.hpp"
-#include "node/folder/memory_budget.hpp"
+#include "node/config/memory_budget.hpp"
 
 namespace hanse::deploy {
 namespace {

@@ -5,7 +5,7 @@
 #include "apps/deploy/check/survey.hpp"
 #include "base/display/name_list.hpp"
 #include "net/address.hpp"
-#include "node/folder/node_config.hpp"
+#include "node/config/node_config.hpp"
 
 namespace hanse::deploy {
 namespace {

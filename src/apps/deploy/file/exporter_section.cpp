@@ -7,7 +7,7 @@
 #include "apps/export/service/config.hpp"
 #include "net/address.hpp"
 #include "net/client/server_url.hpp"
-#include "node/folder/config_edit.hpp"
+#include "node/config/config_edit.hpp"
 
 namespace hanse::deploy {
 namespace {

@@ -10,7 +10,7 @@
 #include "base/lower_case.hpp"
 #include "crypto/x509/x509_server.hpp"
 #include "net/address.hpp"
-#include "node/folder/config_edit.hpp"
+#include "node/config/config_edit.hpp"
 
 namespace hanse::deploy {
 namespace {

@@ -11,7 +11,7 @@
 #include "apps/deploy/file/fabric_section.hpp"
 #include "apps/deploy/file/protection_keys.hpp"
 #include "net/address.hpp"
-#include "node/folder/node_config.hpp"
+#include "node/config/node_config.hpp"
 
 namespace hanse::deploy {
 namespace {

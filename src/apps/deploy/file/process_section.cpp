@@ -8,7 +8,7 @@
 #include "admin/pki/web3_certificates.hpp"
 #include "apps/deploy/file/fabric_section.hpp"
 #include "net/address.hpp"
-#include "node/folder/config_edit.hpp"
+#include "node/config/config_edit.hpp"
 
 namespace hanse::deploy {
 namespace {

@@ -8,7 +8,7 @@
 
 #include "apps/deploy/file/deployment.hpp"
 #include "apps/deploy/file/section.hpp"
-#include "node/folder/config_edit.hpp"
+#include "node/config/config_edit.hpp"
 
 namespace hanse::rpc {
 struct RpcConfig;

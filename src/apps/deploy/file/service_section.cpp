@@ -8,7 +8,7 @@
 #include "admin/layout/site_addresses.hpp"
 #include "net/address.hpp"
 #include "net/client/server_url.hpp"
-#include "node/folder/config_edit.hpp"
+#include "node/config/config_edit.hpp"
 
 namespace hanse::deploy {
 namespace {

@@ -6,7 +6,7 @@
 #include <gtest/gtest.h>
 
 #include "apps/deploy/file/deployment_file.hpp"
-#include "node/folder/service_config.hpp"
+#include "node/config/service_config.hpp"
 #include "os/files.hpp"
 #include "services/signer/signer_config.hpp"
 

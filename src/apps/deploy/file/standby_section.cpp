@@ -9,7 +9,7 @@
 #include "apps/deploy/file/service_section.hpp"
 #include "net/address.hpp"
 #include "net/client/server_url.hpp"
-#include "node/folder/node_config.hpp"
+#include "node/config/node_config.hpp"
 
 namespace hanse::deploy {
 namespace {

@@ -11,7 +11,7 @@
 #include "codec/json_writer.hpp"
 #include "net/address.hpp"
 #include "net/client/server_url.hpp"
-#include "node/folder/paths.hpp"
+#include "node/config/paths.hpp"
 #include "node/journal/staged_files.hpp"
 #include "os/files.hpp"
 

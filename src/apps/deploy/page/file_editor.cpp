@@ -8,7 +8,7 @@
 #include "apps/deploy/run/organisation_directory.hpp"
 #include "base/config_file.hpp"
 #include "codec/json_writer.hpp"
-#include "node/folder/key_traits.hpp"
+#include "node/config/key_traits.hpp"
 #include "os/files.hpp"
 
 namespace hanse::deploy::page {

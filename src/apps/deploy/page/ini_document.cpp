@@ -7,7 +7,7 @@
 
 #include "base/config_file.hpp"
 #include "base/text_encoding.hpp"
-#include "node/folder/config_edit.hpp"
+#include "node/config/config_edit.hpp"
 
 namespace hanse::deploy::page {
 namespace {

@@ -21,7 +21,7 @@
 #include "apps/deploy/plan/steps/site_steps.hpp"
 #include "apps/deploy/plan/steps/standby_steps.hpp"
 #include "apps/deploy/plan/takeover.hpp"
-#include "node/folder/revocation/revocation_record.hpp"
+#include "node/revocation/revocation_record.hpp"
 
 namespace hanse::deploy {
 namespace {

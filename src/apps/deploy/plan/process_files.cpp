@@ -18,8 +18,8 @@
 #include "base/utc_time.hpp"
 #include "crypto/x509/x509_revocation.hpp"
 #include "crypto/x509/x509_server.hpp"
-#include "node/folder/config_edit.hpp"
-#include "node/folder/key_traits.hpp"
+#include "node/config/config_edit.hpp"
+#include "node/config/key_traits.hpp"
 
 namespace hanse::deploy {
 namespace {

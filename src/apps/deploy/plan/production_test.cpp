@@ -7,7 +7,7 @@
 #include "apps/deploy/plan/steps/authority_steps.hpp"
 #include "apps/deploy/plan/test_hosts.hpp"
 #include "apps/deploy/run/organisation_directory.hpp"
-#include "node/folder/config_edit.hpp"
+#include "node/config/config_edit.hpp"
 
 namespace hanse::deploy {
 namespace {

@@ -10,9 +10,9 @@
 #include "apps/deploy/plan/process_files.hpp"
 #include "base/split.hpp"
 #include "crypto/x509/x509_revocation.hpp"
-#include "node/folder/config_edit.hpp"
-#include "node/folder/node_config.hpp"
-#include "node/folder/revocation/revocation_record.hpp"
+#include "node/config/config_edit.hpp"
+#include "node/config/node_config.hpp"
+#include "node/revocation/revocation_record.hpp"
 
 namespace hanse::deploy {
 namespace {

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
 // Keeps a deployment from undoing a revocation. Revocation lists are signed, so those of all hosts are merged. Anything
-// else is in the process's record (node/folder/revocation/revocations.hpp), to which a step adds what it withdraws. The
+// else is in the process's record (node/revocation/revocations.hpp), to which a step adds what it withdraws. The
 // operator must lift an entry by its name; the name `policy` stands for the access policy as a whole.
 #pragma once
 

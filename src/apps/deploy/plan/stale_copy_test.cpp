@@ -4,7 +4,7 @@
 
 #include "apps/deploy/plan/test_hosts.hpp"
 #include "crypto/x509/x509_revocation.hpp"
-#include "node/folder/config_edit.hpp"
+#include "node/config/config_edit.hpp"
 
 namespace hanse::deploy {
 namespace {

@@ -9,7 +9,7 @@
 #include "apps/deploy/file/fabric_layout.hpp"
 #include "apps/deploy/plan/releases.hpp"
 #include "base/split.hpp"
-#include "node/folder/settings/running_settings.hpp"
+#include "node/settings/running_settings.hpp"
 
 namespace hanse::deploy {
 namespace {

@@ -16,7 +16,7 @@
 #include "base/hex.hpp"
 #include "base/temporary_folder.hpp"
 #include "base/utc_time.hpp"
-#include "node/folder/revocation/revocation_record.hpp"
+#include "node/revocation/revocation_record.hpp"
 
 namespace hanse::deploy {
 

@@ -9,7 +9,7 @@
 #include "apps/deploy/file/fabric_layout.hpp"
 #include "apps/deploy/file/section.hpp"
 #include "base/config_list.hpp"
-#include "node/folder/config_edit.hpp"
+#include "node/config/config_edit.hpp"
 
 namespace hanse::deploy {
 namespace {

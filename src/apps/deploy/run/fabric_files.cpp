@@ -7,7 +7,7 @@
 #include "base/utc_time.hpp"
 #include "crypto/x509/x509_keys.hpp"
 #include "keys/pem_file.hpp"
-#include "node/folder/paths.hpp"
+#include "node/config/paths.hpp"
 #include "node/journal/staged_files.hpp"
 #include "os/files.hpp"
 

@@ -8,8 +8,8 @@
 #include "apps/deploy/file/deployment_file.hpp"
 #include "apps/deploy/run/organisation_directory.hpp"
 #include "base/text_encoding.hpp"
-#include "node/folder/config_edit.hpp"
-#include "node/folder/paths.hpp"
+#include "node/config/config_edit.hpp"
+#include "node/config/paths.hpp"
 #include "os/files.hpp"
 
 namespace hanse::deploy {

@@ -21,7 +21,7 @@
 #include "base/lower_case.hpp"
 #include "base/text_encoding.hpp"
 #include "crypto/x509/x509_revocation.hpp"
-#include "node/folder/paths.hpp"
+#include "node/config/paths.hpp"
 #include "os/files.hpp"
 
 namespace hanse::deploy {

@@ -9,9 +9,9 @@
 #include "base/hex.hpp"
 #include "base/split.hpp"
 #include "base/text_encoding.hpp"
-#include "node/folder/paths.hpp"
-#include "node/folder/recovery/install_import.hpp"
-#include "node/folder/store_directory.hpp"
+#include "node/config/paths.hpp"
+#include "node/stores/recovery/install_import.hpp"
+#include "node/stores/store_directory.hpp"
 #include "os/files.hpp"
 #include "protocol/limits.hpp"
 

@@ -14,7 +14,7 @@
 #include "base/temporary_folder.hpp"
 #include "client/requests/proof_client.hpp"
 #include "node/archive/files.hpp"
-#include "node/folder/paths.hpp"
+#include "node/config/paths.hpp"
 #include "node/proof/describe_proof.hpp"
 #include "os/files.hpp"
 

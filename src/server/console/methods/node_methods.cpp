@@ -5,7 +5,7 @@
 
 #include "base/hex.hpp"
 #include "base/text_encoding.hpp"
-#include "node/folder/service_config.hpp"
+#include "node/config/service_config.hpp"
 #include "os/own_program.hpp"
 #include "os/process.hpp"
 #include "server/console/log_tail.hpp"

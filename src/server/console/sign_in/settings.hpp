@@ -10,7 +10,7 @@
 #include <vector>
 
 #include "base/result.hpp"
-#include "node/folder/console_config.hpp"
+#include "node/config/console_config.hpp"
 
 namespace hanse::console {
 
