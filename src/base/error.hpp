@@ -24,12 +24,12 @@ enum class Cause : std::uint8_t {
   duplicate_node_key,  // Two processes run with the same node key.
   unexplained_bye,     // Release 0.4.0 ended the session. It sends no reason code, not even for a redundant session.
   // JSON-RPC responses
-  unknown_method,    // The port does not serve the method.
+  unknown_method,     // The port does not serve the method.
   request_too_large,  // The server or a proxy rejected the HTTP request for its size.
-  web3_pool_full,    // A Web3 port rejected a transaction because the pool is full.
-  unknown_hash,      // No transaction or block has the hash for which a proof was requested.
-  chain_at_genesis,  // There is no proof yet, because nobody signs block 0.
-  too_many_epochs,   // The proof would be too large. Request the proof of Error::block_number first.
+  web3_pool_full,     // A Web3 port rejected a transaction because the pool is full.
+  unknown_hash,       // No transaction or block has the hash for which a proof was requested.
+  chain_at_genesis,   // There is no proof yet, because nobody signs block 0.
+  too_many_epochs,    // The proof would be too large. Request the proof of Error::block_number first.
   // Fabric chaincode
   init_required,  // The chaincode must be initialised before it is invoked.
   init_rejected,  // The chaincode is already initialised, or needs no initialisation.

@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// What may go wrong if an operator overrides a refusal. A refusal names its risks in Error::risks, and a request carries
-// the risks that the operator has accepted. Each check looks at its own risk only. docs/operate/risks.md describes them.
+// What may go wrong if an operator overrides a refusal. A refusal names its risks in Error::risks, and a request
+// carries the risks that the operator has accepted. Each check looks at its own risk only. docs/operate/risks.md
+// describes them.
 #pragma once
 
 #include <cstdint>

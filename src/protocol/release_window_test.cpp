@@ -8,7 +8,8 @@ namespace hanse {
 namespace {
 
 TEST(ReleaseWindow, AcceptsTheLastReleaseAndLaterBuilds) {
-  for (const char* build : {"0.4.0", "0.4.0+20270105093839.2f008da472c5", "0.5.0-dev+20270106000000.a", "0.10.0", "1.0.0"})
+  for (const char* build :
+       {"0.4.0", "0.4.0+20270105093839.2f008da472c5", "0.5.0-dev+20270106000000.a", "0.10.0", "1.0.0"})
     EXPECT_TRUE(check_peer_build("rpc0", build)) << build;
   EXPECT_TRUE(check_peer_features("node1", Features::known()));
 }

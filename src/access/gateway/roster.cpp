@@ -233,11 +233,9 @@ void Roster::offer(std::shared_ptr<Session> session) {
     if (present != admitted_.end() && present->second.session->instance() == session->instance()) {
       const Session& other = *present->second.session;
       if (session->target()) targets_[*session->target()].certificate = present->first;  // it need not be dialled again
-      if (other.is_dialed() || is_preferred(other))
-        return session->refuse({Refusal::duplicate, kAnotherIsKept});
+      if (other.is_dialed() || is_preferred(other)) return session->refuse({Refusal::duplicate, kAnotherIsKept});
     }
-    if (is_held_elsewhere_(session->certificate()))
-      return session->refuse({Refusal::duplicate, kAnotherIsKept});
+    if (is_held_elsewhere_(session->certificate())) return session->refuse({Refusal::duplicate, kAnotherIsKept});
     session->proceed();
   });
 }
@@ -251,8 +249,8 @@ bool Roster::may_take_over(Session& arrived) {
       note_two_processes(arrived.groups(), fmt::format("{} and {}", other.session->describe(), arrived.describe()),
                          kTwoProcessesFor);
     if (came_later) {
-      arrived.refuse({Refusal::two_processes, fmt::format("{}: the other process is {}", kOneKeyInTwoPlaces,
-                                                          other.session->describe())});
+      arrived.refuse({Refusal::two_processes,
+                      fmt::format("{}: the other process is {}", kOneKeyInTwoPlaces, other.session->describe())});
       return false;
     }
     if (replaced_.size() >= kReplacedMax) replaced_.clear();

@@ -129,8 +129,7 @@ void Session::on_own_certificate(const Instance& instance) {
     return refuse({Refusal::itself, kLeadsToItself});
   }
   roster_.note_twin(describe());
-  Refused refused{Refusal::own_node_key,
-                  fmt::format("the peer uses this node's certificate: {}", kOneKeyInTwoPlaces)};
+  Refused refused{Refusal::own_node_key, fmt::format("the peer uses this node's certificate: {}", kOneKeyInTwoPlaces)};
   link_->pause();
   if (is_dialed()) say_hello(std::move(refused));
   else refuse(std::move(refused));

@@ -59,8 +59,7 @@ Result<std::optional<AmopClient::Received>> AmopClient::ask(WireType type, std::
 
 Result<std::string> AmopClient::ask_about_private(WireType type, std::string_view payload) {
   auto answer = TRY(ask(type, payload, kNodeAnswersWithin));
-  if (!answer)
-    return fail(Code::timeout, "the node did not respond");
+  if (!answer) return fail(Code::timeout, "the node did not respond");
   if (answer->status != 0) return fail(Code::refused, "{}", answer->payload);
   return std::move(answer->payload);
 }

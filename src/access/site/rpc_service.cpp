@@ -25,7 +25,8 @@ struct GroupHealth {
       else if (problems.empty())
         problems.push_back(
             {port::ProblemKind::site_link, Severity::not_ready, found.error().text,
-             "check that the nodes in [site] nodes host every group in [groups] of this service's config.ini", "groups"});
+             "check that the nodes in [site] nodes host every group in [groups] of this service's config.ini",
+             "groups"});
       std::ranges::move(gate.problems(), std::back_inserter(problems));
       for (port::Problem& problem : problems) problem.severity = std::min(problem.severity, Severity::not_ready);
       reply(std::move(problems));

@@ -42,9 +42,8 @@ struct SiteLinks : testing::Test {
   }
   void listen(net::LinkConfig config) {
     const auto on_open = [this](const Peer& peer) { return hub.join(peer.channel, peer.name); };
-    listener = ServiceListener::start("127.0.0.1", 0, 1,
-                                      {{}, Role::rpc, std::move(config), metrics, Log(), on_open})
-                   .value();
+    listener =
+        ServiceListener::start("127.0.0.1", 0, 1, {{}, Role::rpc, std::move(config), metrics, Log(), on_open}).value();
   }
   // Why there is no link; empty: there is one.
   std::string dial(net::LinkConfig config, Hello hello = {}) {

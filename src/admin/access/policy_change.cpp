@@ -125,8 +125,7 @@ std::string why_not_in_force(const PolicyEnforcer& enforcer) {
   if (!problems) return problems.error().text;
   const auto found = std::ranges::find(*problems, "access_control", &NodeProblem::name);
   if (found != problems->end()) return found->text;
-  return enforcer.stands_by ? "it is a standby, and would take over with its old policy"
-                            : "check its log";
+  return enforcer.stands_by ? "it is a standby, and would take over with its old policy" : "check its log";
 }
 
 void wait_for_policies(PolicyRollout& rollout, const std::string& folder, PolicyReport& report) {

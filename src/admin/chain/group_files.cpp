@@ -156,8 +156,7 @@ void await_services(const LocalNode& node, const std::string& id, const Notify& 
     const net::ServerUrl url =
         local_native_url(service.rpc, node::served_rpc(node.config), net::credentials_in_environment());
     if (!poll_until(kServiceFollowsWithin, [&] { return answers(url, id); }))
-      notify(fmt::format("{} does not serve group {} yet; check its log",
-                         service.folder, id));
+      notify(fmt::format("{} does not serve group {} yet; check its log", service.folder, id));
   }
 }
 
@@ -271,8 +270,7 @@ Result<void> check_follows_folder(const LocalNode& node) {
   poll_until(kServiceFollowsWithin,
              [&] { return !node::running_process(node.folder) || node::is_serving(node.folder); });
   if (!node::running_process(node.folder) || node::read_groups_report(node.folder)) return {};
-  return fail(Code::unreachable, "{} is still starting; repeat the command when it is ready",
-      node.name);
+  return fail(Code::unreachable, "{} is still starting; repeat the command when it is ready", node.name);
 }
 
 Result<void> check_pairs_stopped(const std::vector<LocalNode>& nodes) {

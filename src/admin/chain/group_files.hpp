@@ -27,7 +27,8 @@ Result<void> write_joined(LocalNode& node, const Genesis& genesis, bool with_web
 // Lists the group if need be, and keeps the memory budget in step. Both functions run inside apply_group_change().
 Result<void> set_group_status(LocalNode& node, const node::GroupFolder& group, node::GroupStatus status);
 
-Result<void> check_follows_folder(const LocalNode& node);  // refuses another user's node, and one that is still starting
+Result<void> check_follows_folder(
+    const LocalNode& node);  // refuses another user's node, and one that is still starting
 // Fails with in_use if a member of a pair runs: both members must start with the same groups.
 Result<void> check_pairs_stopped(const std::vector<LocalNode>& nodes);
 

@@ -364,7 +364,8 @@ Result<UpdateOutcome> sign_and_send(LocalNetwork& network, const ChannelPeers& p
   if (!next)
     return fail(Code::refused, "{}; use --out FILE to save the update for other organisations to sign",
                 next.error().text);
-  const auto warning = TRY(options.accepted.has(Risk::outage) ? "" : check_update_safety(network, *peers.current, config, **next));
+  const auto warning =
+      TRY(options.accepted.has(Risk::outage) ? "" : check_update_safety(network, *peers.current, config, **next));
   if (!warning.empty()) warn(warning);
   TRY(network.broadcast(*peers.current, config, envelope));
   TRY(wait_for_config(network, peer_to_watch(peers, **next), **next));

@@ -121,7 +121,8 @@ TEST_F(ApprovedNodes, DoNotChangeChainWithoutForce) {
   ASSERT_SUCCEEDS(create("bank-a", "a0"));
   EXPECT_EQ(code_of(create("bank-a", "a1")), Code::wrong_genesis);
   EXPECT_FALSE(node::path_exists(at("bank-a/approval/a1.tls.crt")));
-  ASSERT_SUCCEEDS(approve("bank-a", {.bundle_files = {at("a1.log")}, .chain = {.creates = true, .accepted = {Risk::overwrite}}}));
+  ASSERT_SUCCEEDS(
+      approve("bank-a", {.bundle_files = {at("a1.log")}, .chain = {.creates = true, .accepted = {Risk::overwrite}}}));
 }
 
 TEST_F(ApprovedNodes, TrustAndDistrustANewcomer) {

@@ -44,8 +44,7 @@ Result<FeatureSupport> query_feature_support(const net::ServerUrl& url, const st
   for (const NodeId& node : nodes) {
     const bool is_queried = status["nodeID"] == to_hex(node);
     const json features = is_queried ? own : peer_entry(status, "peerFeatures", node).value("features", json::array());
-    if (!is_queried && features.empty())
-      support.unknown.push_back(node);
+    if (!is_queried && features.empty()) support.unknown.push_back(node);
     else if (std::find(features.begin(), features.end(), json(feature.name)) == features.end())
       support.outdated.push_back(node);
   }

@@ -38,7 +38,8 @@ Result<std::set<NodeId>> node_ids_in(const std::vector<GroupFolder>& folders) {
 }
 
 Result<void> check_remaining_quorum(const GroupTarget& target, const GroupMembers& members) {
-  const auto why = target.accepted.has(Risk::outage) ? std::nullopt : standstill(members.sealers, members.answering, members.voting);
+  const auto why =
+      target.accepted.has(Risk::outage) ? std::nullopt : standstill(members.sealers, members.answering, members.voting);
   if (!why) return {};
   return fail(Risk::outage,
               "group {} would lose its quorum: {}. Nothing was changed; to proceed anyway, add --accept outage",
@@ -51,7 +52,8 @@ Result<void> check_may_stop(const GroupTarget& target, const std::vector<GroupFo
     return {};
   auto group = find_local_group(target.folder, target.id);
   const auto runs_it = [&](const LocalNode& node) { return node.pid != 0 && runs_group(node.config, target.id); };
-  if (!group && !target.accepted.has(Risk::outage) && std::ranges::any_of(target_nodes(target).value_or(std::vector<LocalNode>()), runs_it))
+  if (!group && !target.accepted.has(Risk::outage) &&
+      std::ranges::any_of(target_nodes(target).value_or(std::vector<LocalNode>()), runs_it))
     return fail(Risk::outage, "cannot check the quorum: {}. To skip the check, add --accept outage",
                 group.error().text);
   if (!group || target.accepted.has(Risk::outage) || !check_remaining_quorum(target, group->members)) return {};

@@ -21,7 +21,8 @@ struct GroupChange {
 Result<GroupChange> change_group_status(const GroupTarget& target, GroupVerb verb, const Notify& notify);
 // Returns the status that `verb` gives the group. Errors: refused, if the node would lose blocks or its last group.
 Result<node::GroupStatus> next_group_status(GroupVerb verb, const LocalNode& node, const node::GroupFolder& group);
-// Returns the members among `leaving`. Errors: refused, if no sealer or, unless an outage is accepted, no quorum would remain.
+// Returns the members among `leaving`. Errors: refused, if no sealer or, unless an outage is accepted, no quorum would
+// remain.
 Result<std::vector<NodeId>> plan_departures(const GroupTarget& target, GroupMembers members,
                                             const std::set<NodeId>& leaving);
 

@@ -55,7 +55,8 @@ TEST(GroupLifecycle, DeparturesLeaveAQuorum) {
   };
   for (const auto& one : cases) {
     const GroupMembers members{{{a, 1}, {b, 1}, {c, 1}, {d, 1}}, {observer}, one.responding};
-    const auto order = plan_departures({.id = "trade", .accepted = one.accepts_outage ? Risks{Risk::outage} : Risks()}, members, one.leaving);
+    const auto order = plan_departures({.id = "trade", .accepted = one.accepts_outage ? Risks{Risk::outage} : Risks()},
+                                       members, one.leaving);
     EXPECT_EQ(order ? std::optional(order->size()) : std::nullopt, one.departures) << one.name;
   }
 }

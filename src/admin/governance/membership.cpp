@@ -257,7 +257,8 @@ Result<MembershipResult> change_membership(const MembershipRequest& options, Ste
   const auto nodes = TRY(load_nodes(options.folder));
   const auto subject = TRY(find_subject(nodes, options.node));
   const bool stops_node = step == Step::leave && subject.local && options.group.empty();
-  if (stops_node && !options.accepted.has(Risk::outage)) TRY(check_channel_quorums_after_stop(active_member(*subject.local)));
+  if (stops_node && !options.accepted.has(Risk::outage))
+    TRY(check_channel_quorums_after_stop(active_member(*subject.local)));
   auto changed = TRY(apply_step(options, nodes, subject, step));
   if (!changed.is_decided() || !stops_node) return changed;
   changed.has_remote_standby = has_remote_member(subject.local->config);

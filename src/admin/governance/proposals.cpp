@@ -87,7 +87,8 @@ Result<void> check_deciding_vote(const ProposalRequest& request, const GovernedG
   for (const KeyPair& key : keys) voters.push_back(address_of(key.suite, key.public_key));
   if (!would_pass(proposal, group.committee, voters)) return {};
   const auto forecast = TRY(forecast_members(group, proposal.changes()));
-  if (forecast.after && !request.accepted.has(Risk::outage)) TRY(check_quorum(group.id, forecast.after->sealers, *forecast.after));
+  if (forecast.after && !request.accepted.has(Risk::outage))
+    TRY(check_quorum(group.id, forecast.after->sealers, *forecast.after));
   if (request.accepted.has(Risk::data_loss)) return {};
   std::set<NodeId> leaving;
   for (const ProposedChange& change : proposal.changes())

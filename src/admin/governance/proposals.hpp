@@ -51,9 +51,11 @@ struct ProposalList {
 
 // Connects to the group. Errors: unreachable, not_supported (the group has no committee).
 Result<GovernedGroup> find_governed_group(const ProposalRequest& request);
-// Proposes `what` with `values` and casts one vote. Unless an outage is accepted, it fails if the change would stall the group.
+// Proposes `what` with `values` and casts one vote. Unless an outage is accepted, it fails if the change would stall
+// the group.
 Result<ProposalReport> proposal_new(const ProposalRequest& request);
-// Votes on proposal `id` with every key. Unless an outage is accepted, it fails if the vote would cost the group its quorum.
+// Votes on proposal `id` with every key. Unless an outage is accepted, it fails if the vote would cost the group its
+// quorum.
 Result<ProposalReport> proposal_vote(const ProposalRequest& request);
 // Withdraws proposal `id` as its proposer.
 Result<ProposalReport> proposal_withdraw(const ProposalRequest& request);

@@ -110,8 +110,7 @@ Result<Genesis> planned_genesis(const ChainPlan& plan, std::size_t index, const 
   if (plan.native_rules) config.features.set(Feature::native_rules);
   if (plan.fisco2_rules) config.features.set(Feature::fisco2_rules);
   config.features.set(Feature::state_trie);
-  if (!plan.native_rules && group.suite == Suite::standard)
-    config.features.set(Feature::ethereum_header);
+  if (!plan.native_rules && group.suite == Suite::standard) config.features.set(Feature::ethereum_header);
   config.empty_blocks = plan.empty_blocks;
   config.empty_block_period_ms = plan.empty_block_period_ms;
   if (plan.block_gas_limit) config.block_gas_limit = config.tx_gas_limit = *plan.block_gas_limit;

@@ -148,8 +148,8 @@ Result<void> plan_install_lists(const std::string& file, const std::string& pem,
   return {};
 }
 
-Result<void> plan_install_certificate(const std::string& file, const std::string& pem, Risks accepted, const Nodes& nodes,
-                                      CertificateChange& change, CertificateReport& report) {
+Result<void> plan_install_certificate(const std::string& file, const std::string& pem, Risks accepted,
+                                      const Nodes& nodes, CertificateChange& change, CertificateReport& report) {
   const auto certificate = x509::parse_certificate(pem);
   if (!certificate) return fail(certificate.error(), "{}: {}", file, certificate.error().text);
   if (!accepted.has(Risk::outage) && certificate->valid_from_s > wall_clock_ms() / 1000)
@@ -191,7 +191,8 @@ Result<CertificateReport> issue_node_certificate(const NodeCertificateRequest& o
   CertificateChange change;
   const auto certificate = authority.answer(asked, "", x509::Usage::node, change);
   if (!certificate) return fail(certificate.error(), "{}: {}", options.file, certificate.error().text);
-  if (const auto fresh = authority.check_key_not_revoked(*certificate); !fresh && !options.accepted.has(Risk::revoked_key))
+  if (const auto fresh = authority.check_key_not_revoked(*certificate);
+      !fresh && !options.accepted.has(Risk::revoked_key))
     return pass(fresh);
   change.write(options.output_file, *certificate, kPublicMode);
   TRY(change.apply({}));

@@ -68,8 +68,8 @@ Result<bool> replace_tls_key(const node::NodeConfig& node, const TlsReplacement&
   }
   // No member uses these certificates, so revoking them cannot cost a quorum.
   const auto files = TRY(files_of_earlier_keys(node, request));
-  const auto revoked =
-      TRY(revoke_certificates({.folder = request.folder, .who = files, .authority = request.authority, .accepted = {Risk::outage}}));
+  const auto revoked = TRY(revoke_certificates(
+      {.folder = request.folder, .who = files, .authority = request.authority, .accepted = {Risk::outage}}));
   if (!revoked.unconfirmed.empty())
     return fail(Code::timeout, "{} may still accept the old certificate; for the cause, run: hanse doctor {}",
                 fmt::join(revoked.unconfirmed, ", "), request.folder);

@@ -33,8 +33,8 @@ bool is_web3_certificate_of(const Authority& authority, const x509::Certificate&
 Result<void> check_may_replace(const std::string& file, const Authority& authority) {
   const auto present = x509::load_certificate(file);
   if (!present || is_web3_certificate_of(authority, *present)) return {};
-  return fail(Risk::overwrite, "{} was not issued by this command with CA {}; add --accept overwrite to replace it", file,
-              authority.name());
+  return fail(Risk::overwrite, "{} was not issued by this command with CA {}; add --accept overwrite to replace it",
+              file, authority.name());
 }
 
 // Plans the two files, and returns a description of the certificate.

@@ -58,8 +58,10 @@ class History : public testing::Test {
     return std::get<ordering::VotesLostRecord>(record).backup.value().number;
   }
   std::string recover(bool loses_blocks = false) {
-    return error_text_of(
-        recover_chain({.folder = at("chain"), .group = "group0", .request = {.accepted = loses_blocks ? Risks{Risk::data_loss} : Risks()}}, notify_));
+    return error_text_of(recover_chain({.folder = at("chain"),
+                                        .group = "group0",
+                                        .request = {.accepted = loses_blocks ? Risks{Risk::data_loss} : Risks()}},
+                                       notify_));
   }
 
   const TemporaryFolder folder_{"history"};

@@ -303,7 +303,7 @@ Result<node::MoveReport> move_storage(const std::string& node_folder, std::optio
 }
 
 Result<node::BackedUpGroups> rebuild_journals(const std::string& node_folder, const node::RestoreOptions& options,
- const Notify& notify) {
+                                              const Notify& notify) {
   const auto config = TRY(load_stored_node(node_folder));
   if (config.storage != node::StorageEngine::tikv)
     return fail(Code::not_supported, "{} does not use TiKV, so it has no journal; see `hanse restore`", node_folder);

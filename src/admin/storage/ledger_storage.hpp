@@ -41,7 +41,7 @@ Result<node::MoveReport> move_storage(const std::string& node_folder, std::optio
 // Rebuilds the missing journals of a stopped node. If the other member of its pair is on another machine, this
 // requires two_primaries, because a running primary would lose its unflushed writes.
 Result<node::BackedUpGroups> rebuild_journals(const std::string& node_folder, const node::RestoreOptions& options,
- const Notify& notify);
+                                              const Notify& notify);
 
 // Fails with refused if a running node has the ledger in TiKV open that a restore of `group`, or of all groups, would
 // replace. That takes up to 20 s to find out.

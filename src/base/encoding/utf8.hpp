@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// Validates UTF-8 as RFC 3629 defines it. Built-in contracts and Fabric's validator use it, so this is a consensus rule.
+// Validates UTF-8 as RFC 3629 defines it. Built-in contracts and Fabric's validator use it, so this is a consensus
+// rule.
 #pragma once
 
 #include <string_view>

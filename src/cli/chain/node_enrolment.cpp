@@ -106,8 +106,9 @@ void add_approve(Commands& commands, Command& node) {
   const Option* create = app.add_flag("--create", chain.creates, "create a chain whose sealers are the approved nodes");
   app.add_option("--members", chain.member_files, "request files for the other founders' nodes")->needs(create);
   app.add_option("--join", chain.invitation_file, "join the chain described in this invitation file")->excludes(create);
-  add_risks(app,
-            chain.accepted, {{Risk::overwrite, "--create or --join replaces the existing chain; safe only before any node has started"}});
+  add_risks(
+      app, chain.accepted,
+      {{Risk::overwrite, "--create or --join replaces the existing chain; safe only before any node has started"}});
   app.add_flag("--renew", request->renews, "issue new certificates for all approved nodes");
   app.add_option("--trust", request->trusted_files,
                  "add another organisation's node request, CA certificate or revocation list; repeatable")

@@ -14,8 +14,7 @@
 namespace hanse::fabric {
 namespace {
 
-constexpr const char* kFabricPeersHelp =
-    "create only blocks that Hyperledger Fabric's own peers accept";
+constexpr const char* kFabricPeersHelp = "create only blocks that Hyperledger Fabric's own peers accept";
 
 cli::Answer join_answer(const JoinedChannel& joined, std::string text, Json json) {
   for (std::size_t i = 0; i < joined.outcomes.size(); ++i) {
@@ -104,7 +103,8 @@ void add_channel_new(cli::Commands& commands, cli::Command& channel) {
   app.add_option("--consensus", options->consensus,
                  "ordering protocol (default: pbft for four or more nodes, otherwise raft)")
       ->one_of_ignoring_case({"raft", "pbft"});
-  app.add_option_function("--validation", [](const std::string&) {}, "validation rules")
+  app.add_option_function(
+         "--validation", [](const std::string&) {}, "validation rules")
       ->one_of_ignoring_case({"fabric"})
       ->default_str("fabric");
   app.add_flag("--fabric-peers", options->channel.has_fabric_peers, kFabricPeersHelp);
@@ -169,8 +169,7 @@ void add_channel_update(cli::Commands& commands, cli::Command& channel) {
   app.add_option("--block-size", options->block_size, "maximum number of transactions per block")
       ->check(cli::Range(1, 100'000))
       ->excludes(from);
-  app.add_option("--validation", options->validation,
-                 "validate later blocks exactly as Fabric does")
+  app.add_option("--validation", options->validation, "validate later blocks exactly as Fabric does")
       ->one_of_ignoring_case({"fabric"})
       ->excludes(from);
   app.add_flag("--fabric-peers", options->enables_fabric_peers, kFabricPeersHelp)->excludes(from);

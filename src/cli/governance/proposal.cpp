@@ -201,8 +201,7 @@ void add_proposal(Commands& commands) {
       "vote", "vote with every governance key in DIR that has not yet voted; the deciding vote applies the proposal",
       "hanse proposal vote /tmp/chain 3", proposal_vote, render_proposal, true, true);
   voting.add_flag("--against", options->disagrees, "vote against the proposal");
-  for (Command* app : {&fresh, &voting})
-    add_risks(*app, options->accepted, {kOutageRisk, kHistoryRisk});
+  for (Command* app : {&fresh, &voting}) add_risks(*app, options->accepted, {kOutageRisk, kHistoryRisk});
   add("list", "list recent proposals", "hanse proposal list /tmp/chain", proposal_list, render_proposals, false, false)
       .add_flag("--all", options->all, "list all proposals");
   add("show", "show a proposal's changes and votes", "hanse proposal show /tmp/chain 3", proposal_show, render_proposal,

@@ -120,14 +120,12 @@ void add_site_failover(Commands& commands, Command& noun, const std::shared_ptr<
 
   Command& promote =
       commands.add(noun, "promote", "make a stopped process the primary after etcd or a disk was lost or rolled back",
-                   "hanse site promote /tmp/chain/node0/standby0", [options](Format) {
-                     return answer_from(site_promote(options->folder, options->accepted));
-                   });
+                   "hanse site promote /tmp/chain/node0/standby0",
+                   [options](Format) { return answer_from(site_promote(options->folder, options->accepted)); });
   promote.add_option("DIR", options->folder, "node or standby directory")->required();
-  add_risks(
-      promote, options->accepted,
-      {{Risk::double_vote, "voting resumes at once; safe only for the most recent primary"},
-       {Risk::data_loss, "the other process sets its newer data aside"}});
+  add_risks(promote, options->accepted,
+            {{Risk::double_vote, "voting resumes at once; safe only for the most recent primary"},
+             {Risk::data_loss, "the other process sets its newer data aside"}});
 
   Command& accept = commands.add(noun, "accept-files",
                                  "let a process that took over with stale access files accept clients and peers again",

@@ -141,11 +141,13 @@ void add_backup(Commands& commands) {
   restored.add_option("FROM", options->backup, "backup directory written by `hanse backup`")->required();
   restored.add_option("DIR", options->node, "directory of a stopped node, or a new directory")->required();
   restored.add_option("--group", options->restore.group, "restore only this group, instead of all missing databases");
-  add_risks(restored, options->restore.accepted,
-            {{Risk::rollback, "voting resumes from the newest backup; only for restoring every member"},
-             {Risk::data_loss, "newer blocks in TiKV, or in another backup, database or archive, are abandoned"},
-             {Risk::absent_members, "members that are offline are not waited for, and blocks that only they have are lost"},
-             {Risk::old_credentials, "the backup's API keys, console passwords and Fabric CA come into force, even if revoked later"}});
+  add_risks(
+      restored, options->restore.accepted,
+      {{Risk::rollback, "voting resumes from the newest backup; only for restoring every member"},
+       {Risk::data_loss, "newer blocks in TiKV, or in another backup, database or archive, are abandoned"},
+       {Risk::absent_members, "members that are offline are not waited for, and blocks that only they have are lost"},
+       {Risk::old_credentials,
+        "the backup's API keys, console passwords and Fabric CA come into force, even if revoked later"}});
   add_drill(commands);
 }
 

@@ -72,7 +72,8 @@ void add_recover(Commands& commands) {
     app.add_option("--group", options->group, "group ID; required if the node has several groups");
     return &app;
   };
-  const RiskOption lost_blocks{Risk::data_loss, "confirmed transactions are lost if only lost disks, backups or archives have them"};
+  const RiskOption lost_blocks{Risk::data_loss,
+                               "confirmed transactions are lost if only lost disks, backups or archives have them"};
   const char* const of_node = "node directory";
   Command* chain = add("chain", "run all recovery steps; all nodes must be in one directory",
                        "hanse recover chain /tmp/chain", run_recover_chain);
@@ -101,8 +102,7 @@ void add_recover(Commands& commands) {
                         "hanse recover resume /tmp/chain/node0", run_recover_resume);
   resume->add_option("DIR", options->folder, of_node)->required();
   add_risks(*resume, options->request.accepted,
-            {{Risk::absent_members, "the group forks if a rejected peer has newer blocks"},
-             lost_blocks});
+            {{Risk::absent_members, "the group forks if a rejected peer has newer blocks"}, lost_blocks});
 }
 
 }  // namespace hanse::cli

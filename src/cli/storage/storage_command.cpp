@@ -126,8 +126,7 @@ Result<Answer> run_storage_move(const StorageOptions& options, Format format) {
 Result<Answer> run_rebuild_journal(StorageOptions options, Format format) {
   ProgressBar bar(format);
   options.restore.on_progress = bar.on_progress();
-  const auto groups =
-      TRY(admin::rebuild_journals(options.node, options.restore, bar.notify()));
+  const auto groups = TRY(admin::rebuild_journals(options.node, options.restore, bar.notify()));
   Answer answer;
   JsonWriter json;
   json.begin_object().key("groups").begin_array();
@@ -204,11 +203,12 @@ void add_storage(Commands& commands) {
                      "rebuild only this group's journal, instead of all missing ones");
   rebuild.add_option("--prefix", options->restore.tikv_prefix,
                      "the ledger to resume from if TiKV has several, as listed by `hanse storage status`");
-  add_risks(rebuild, options->restore.accepted,
-            {{Risk::rollback, "voting resumes without an intact quorum; only if every member has lost its journal"},
-             {Risk::absent_members, "members that are offline are not waited for, and blocks that only they have are lost"},
-             {Risk::data_loss, "newer blocks in a backup or archive are abandoned"},
-             {Risk::two_primaries, "the pair's process on the other machine may still run"}});
+  add_risks(
+      rebuild, options->restore.accepted,
+      {{Risk::rollback, "voting resumes without an intact quorum; only if every member has lost its journal"},
+       {Risk::absent_members, "members that are offline are not waited for, and blocks that only they have are lost"},
+       {Risk::data_loss, "newer blocks in a backup or archive are abandoned"},
+       {Risk::two_primaries, "the pair's process on the other machine may still run"}});
 
   Command& prune = commands.add(
       storage, "prune", "delete a stopped node's unused data from TiKV, after a restore or a move to RocksDB",
@@ -218,8 +218,9 @@ void add_storage(Commands& commands) {
   prune.add_option("DIR", options->node, "directory of a stopped node")->required();
   prune.add_option("--removed-group", options->prune.removed_group,
                    "instead, permanently delete the ledger of this group, after `hanse group remove`");
-  add_risks(prune, options->prune.accepted, {{Risk::unseen_copy, "a stopped copy of this node's directory may need the data"},
-                    {Risk::data_loss, "no other database or backup has some of the blocks"}});
+  add_risks(prune, options->prune.accepted,
+            {{Risk::unseen_copy, "a stopped copy of this node's directory may need the data"},
+             {Risk::data_loss, "no other database or backup has some of the blocks"}});
   add_cluster_options(prune, options->tikv);
 }
 

@@ -66,8 +66,8 @@ Result<bool> needs_sandbox(const SandboxSettings& settings, const ExternalBuilde
 }
 
 Result<std::optional<ChaincodeSandbox>> ChaincodeSandbox::create_if_needed(const SandboxSettings& settings,
-                                                                           const ExternalBuilder* builder, AccessRules own,
-                                                                           const fs::path& scratch) {
+                                                                           const ExternalBuilder* builder,
+                                                                           AccessRules own, const fs::path& scratch) {
   const bool is_needed = TRY(needs_sandbox(settings, builder));
   if (!is_needed) return std::nullopt;
   if (builder != nullptr) own.readable.push_back(builder->path);

@@ -9,8 +9,8 @@
 
 namespace hanse::fabric {
 
-// Applies the setting of `builder`, or that of the built-in package types if it is null. Errors: not_supported, with the
-// setting that would allow the package to run.
+// Applies the setting of `builder`, or that of the built-in package types if it is null. Errors: not_supported, with
+// the setting that would allow the package to run.
 Result<bool> needs_sandbox(const SandboxSettings& settings, const ExternalBuilder* builder,
                            const Result<void>& support = Sandbox::check_support());
 

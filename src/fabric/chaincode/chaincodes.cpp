@@ -115,8 +115,8 @@ void Chaincodes::check_sandbox() {
 
 Result<void> Chaincodes::build_program(const Package& package, const std::stop_token& stop) const {
   const auto sandbox = TRY(ChaincodeSandbox::create_if_needed(
-      settings_.external.sandbox, nullptr,
-      {.writable = {path_of(package.id)}, .ports = unused_ephemeral_ports()}, builders_.scratch()));
+      settings_.external.sandbox, nullptr, {.writable = {path_of(package.id)}, .ports = unused_ephemeral_ports()},
+      builders_.scratch()));
   return sandbox ? build(program_of(package), *sandbox, builders_.log_file(), stop) : build(program_of(package), stop);
 }
 
@@ -244,8 +244,8 @@ Result<void> Chaincodes::launch_program(const Package& package, Launch& into) {
   if (!settings_.builds) return fail(Code::not_supported, "[chaincode] build is disabled in fabric.ini");
   const auto own = TRY(net::parse_host_port(settings_.own_address));
   auto sandbox = TRY(ChaincodeSandbox::create_if_needed(
-      settings_.external.sandbox, nullptr,
-      {.writable = {path_of(package.id)}, .ports = {{own.port, own.port}}}, builders_.scratch()));
+      settings_.external.sandbox, nullptr, {.writable = {path_of(package.id)}, .ports = {{own.port, own.port}}},
+      builders_.scratch()));
   const ChaincodeProcess::Peer peer{settings_.own_address, settings_.msp_id, into.secret_name,
                                     path_of(package.id) + ".log"};
   auto process = TRY(ChaincodeProcess::start(program_of(package), peer, sandbox ? &*sandbox : nullptr));

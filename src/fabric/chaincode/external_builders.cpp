@@ -196,9 +196,8 @@ Result<StartedChaincode> ExternalBuilders::start(const Package& package, const f
   auto directory = TRY(ScratchDirectory::create(scratch() / "fabric-run"));
   TRY(write_small_file(directory.path() / "chaincode.json", chaincode_json, kSecretMode, false));
   const Argv directories{output / "bld", directory.path()};
-  auto sandbox =
-      TRY(ChaincodeSandbox::create_if_needed(settings_.sandbox, builder,
-                                             {.writable = directories, .ports = {{peer_port, peer_port}}}, scratch()));
+  auto sandbox = TRY(ChaincodeSandbox::create_if_needed(
+      settings_.sandbox, builder, {.writable = directories, .ports = {{peer_port, peer_port}}}, scratch()));
   auto process = TRY(start_script(*builder, "run", directories, log_file, sandbox));
   return StartedChaincode{std::move(directory), std::move(sandbox), std::move(process)};
 }

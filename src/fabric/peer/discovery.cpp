@@ -40,8 +40,7 @@ void PeerDiscovery::refresh_fabric_peers() {
     const bool is_inside = has_two_addresses && inside != contacts_.end() && inside->second.runs_fabric;
     const auto client = context_.dialer.client(is_inside ? peer.internal_address : peer.address, authorities_);
     if (!client) continue;
-    PeerStatus status{
-        .address = peer.address, .height = peer.properties.ledger_height};
+    PeerStatus status{.address = peer.address, .height = peer.properties.ledger_height};
     for (const auto& [name, version] : peer.properties.chaincodes) {
       const auto defined = state_.definitions->chaincodes.find(name);
       if (defined != state_.definitions->chaincodes.end() &&

@@ -161,14 +161,15 @@ Result<BackedUpChannel> note_votes_lost(BackedUpChannel restored, const std::str
   OrderedBlocks blocks(*store);
   const auto loaded = TRY(blocks.load());
   const bool is_mark_current = mark && mark->sequence >= loaded.config->tree.sequence;
-  restored.silent = !options.accepted.has(Risk::rollback) && (is_mark_current ? *mark : mark_for(*loaded.config, true)).is_dispensable;
+  restored.silent = !options.accepted.has(Risk::rollback) &&
+                    (is_mark_current ? *mark : mark_for(*loaded.config, true)).is_dispensable;
   restored.waits_for_members = !restored.silent && loaded.config->consenters.size() > 1;
   if (!restored.silent && !restored.waits_for_members) return restored;
   std::random_device entropy;
   group::VotesLostRecord record{std::uint64_t{entropy()} << 32 | (entropy() | 1u)};
   if (restored.waits_for_members)
-    record.backup =
-        ordering::RestoredBackup{.number = loaded.restored.head.number, .skips_absent = options.accepted.has(Risk::absent_members)};
+    record.backup = ordering::RestoredBackup{.number = loaded.restored.head.number,
+                                             .skips_absent = options.accepted.has(Risk::absent_members)};
   TRY(blocks.add_record({loaded.restored.next_position, record}, {}, {}));
   TRY(store->write({}, true));
   return restored;

@@ -86,8 +86,7 @@ Result<Bytes> GroupArchiver::request_blocks(BlockNumber last, const std::stop_to
   lock.lock();
   responded_.wait_for(lock, stop, kOldBlocksTimeout, [this] { return response_.has_value(); });
   awaited_.reset();
-  if (!response_)
-    return fail(Code::timeout, "member {} did not respond", short_id(member));
+  if (!response_) return fail(Code::timeout, "member {} did not respond", short_id(member));
   return std::move(*response_);
 }
 

@@ -235,9 +235,10 @@ struct Describer {
   void operator()(std::string_view section, std::string_view key, auto& member, const auto& form,
                   std::string_view meaning, unsigned traits = 0) {
     if (section != std::exchange(last, section))
-      text += fmt::format("\n## `[{}]`{}\n\n| Key | Default | Values | Unit | Description | Notes |\n"
-                          "|---|---|---|---|---|---|\n",
-                          section, whose);
+      text += fmt::format(
+          "\n## `[{}]`{}\n\n| Key | Default | Values | Unit | Description | Notes |\n"
+          "|---|---|---|---|---|---|\n",
+          section, whose);
     std::string value = form.write(member).value_or("");
     std::string_view unit;
     if constexpr (requires { form.shown(member); }) value = form.shown(member);

@@ -97,8 +97,8 @@ It sets one of `password_file`, `vault_url` and `pkcs11`. Paths are relative to 
 )";
 
 // Every key, in the order of the file: section, key, the member that it sets, what it may be, what it means to an
-// operator, and its traits (key_traits.hpp). Reading, refusing, writing and docs/reference/config.md follow from this list. The defaults are those of
-// the members.
+// operator, and its traits (key_traits.hpp). Reading, refusing, writing and docs/reference/config.md follow from this
+// list. The defaults are those of the members.
 // clang-format off: a table
 void for_each_key(auto& config, auto&& key) {
   auto& p2p = config.gateway;
@@ -379,9 +379,12 @@ std::string config_page() {
       "`fabric.ini`.\n\nOmitted keys take their defaults, and unknown keys are rejected. "
       "[Lists](node-directory.md#lists) may have "
       "quotes and comments. Relative paths are resolved "
-      "from the directory that contains the file.\n\nA change needs a restart, unless the notes say that the key *reloads* on "
-      "SIGHUP. A primary and its standby share every key except paths and those that are *per process*. Each RPC service "
-      "has its own value of a key that is *per service*.\n\n## `[groups]`\n\nAdd a line `<id> = <directory>` for each of the "
+      "from the directory that contains the file.\n\nA change needs a restart, unless the notes say that the key "
+      "*reloads* on "
+      "SIGHUP. A primary and its standby share every key except paths and those that are *per process*. Each RPC "
+      "service "
+      "has its own value of a key that is *per service*.\n\n## `[groups]`\n\nAdd a line `<id> = <directory>` for each "
+      "of the "
       "node's [groups](../operate/groups.md). The directory contains the group's `genesis`, `node.key`, `status` and "
       "database (`data`).\n";
   Describer describer{std::move(text)};

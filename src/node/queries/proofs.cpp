@@ -27,9 +27,11 @@ Result<BlockNumber> prove_transaction(const ledger::LedgerView& view, const Hash
                                       proof::TransactionClaim& claim) {
   const auto place = TRY(view.place_of(hash));
   if (!place && view.first_whole() > 1)
-    return fail(Error{.code = Code::not_found, .cause = Cause::unknown_hash}, "{}; if this node joined by snapshot, it lacks transactions before block {}",
+    return fail(Error{.code = Code::not_found, .cause = Cause::unknown_hash},
+                "{}; if this node joined by snapshot, it lacks transactions before block {}",
                 proof::kUnknownTransaction.wording, view.first_whole());
-  if (!place) return fail(Error{.code = Code::not_found, .cause = Cause::unknown_hash}, "{}", proof::kUnknownTransaction.wording);
+  if (!place)
+    return fail(Error{.code = Code::not_found, .cause = Cause::unknown_hash}, "{}", proof::kUnknownTransaction.wording);
   const BlockNumber number = place->number;
   const auto header = TRY(view.header(number));
   if (const auto extra = tars::decode<HeaderExtra>(header.header.extra_data); !extra || !extra->transactions_trie)

@@ -65,7 +65,8 @@ struct Problem {
     field(5, self.subject);
   }
 };
-inline constexpr const char* kRejectedFiles = "rejected_files";  // A reload failed, and the earlier files stay in force.
+inline constexpr const char* kRejectedFiles =
+    "rejected_files";  // A reload failed, and the earlier files stay in force.
 
 struct GetProblems {
   using Reply = std::vector<Problem>;

@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-#include "base/display/printable.hpp"
 #include "scheduling/ordering/quorum_recovery.hpp"
 
 #include <algorithm>
 #include <map>
 
+#include "base/display/printable.hpp"
 #include "base/hex.hpp"
 #include "base/plant.hpp"
 #include "protocol/bound_hash.hpp"

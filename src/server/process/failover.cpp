@@ -194,8 +194,7 @@ void Failover::Impl::wait_for_first_role(const site::ProgressExchange& progress)
     const auto link = site::link_config(own.link, site::Role::node, role);
     if (!port || !link) continue;
     auto started = site::ServiceListener::start(
-        own.listen_host, *port, 1,
-        {{.chain_id = config.chain_id}, role, *link, unpublished, Log(), {}, {}, progress});
+        own.listen_host, *port, 1, {{.chain_id = config.chain_id}, role, *link, unpublished, Log(), {}, {}, progress});
     if (started) listeners.push_back(std::move(*started));
   }
   wait_for(TimeMs{3} * own.link.silence_ms, [&] { return pair->role() != Pair::Role::starting; });

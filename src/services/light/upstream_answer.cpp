@@ -2,9 +2,9 @@
 // Copyright the Hanse authors
 #include "services/light/upstream_answer.hpp"
 
-#include <charconv>
-
 #include <simdjson.h>
+
+#include <charconv>
 
 #include "base/hex.hpp"
 #include "codec/json_document.hpp"

@@ -72,7 +72,8 @@ Result<Hash> LedgerView::web3_hash(BlockNumber number) const {
 
 Result<BlockNumber> LedgerView::number_of(const Hash& header_hash) const {
   const auto value = TRY(snapshot_->get(key_of(Tag::block_number, header_hash)));
-  if (!value || value->size() != 8) return fail(Error{.code = Code::not_found, .cause = Cause::unknown_hash}, "{}", proof::kUnknownBlock.wording);
+  if (!value || value->size() != 8)
+    return fail(Error{.code = Code::not_found, .cause = Cause::unknown_hash}, "{}", proof::kUnknownBlock.wording);
   return read_be<BlockNumber>(value->data());
 }
 

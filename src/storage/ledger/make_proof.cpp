@@ -38,8 +38,9 @@ Result<void> prove(const commitment::Trie& tries, const state::StateReader& stat
 
 Result<proof::SignedHeader> signed_header(const LedgerView& view, BlockNumber number) {
   if (number >= 0 && number <= view.genesis_number())
-    return fail(Error{.code = Code::not_supported, .cause = Cause::chain_at_genesis}, "{}, which is unsigned; proofs are available from block {} onwards",
-                proof::kChainAtGenesis.wording, view.genesis_number() + 1);
+    return fail(Error{.code = Code::not_supported, .cause = Cause::chain_at_genesis},
+                "{}, which is unsigned; proofs are available from block {} onwards", proof::kChainAtGenesis.wording,
+                view.genesis_number() + 1);
   const auto header = TRY(view.header(number));
   auto certificate = TRY(view.certificate(number));
   return proof::SignedHeader{header_message(header.header), certificate.view, std::move(certificate.signatures)};

@@ -31,8 +31,7 @@ void write_call(JsonWriter& json, const Receipt& receipt, const port::BlockView&
     write_log(json, receipt.logs[i], place, block.transaction_hashes[receipt.transaction_index],
               receipt.first_log_index + i);
   json.end_array().key("gasUsed").quantity(receipt.gas_used).key("status").quantity(std::uint64_t{good});
-  if (receipt.transaction_index < peak_gas.size())
-    json.key("maxUsedGas").quantity(peak_gas[receipt.transaction_index]);
+  if (receipt.transaction_index < peak_gas.size()) json.key("maxUsedGas").quantity(peak_gas[receipt.transaction_index]);
   if (!good) write_error(json, receipt);
   json.end_object();
 }

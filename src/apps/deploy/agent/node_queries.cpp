@@ -92,7 +92,8 @@ Result<void> observe_node(const std::string& directory, const std::vector<std::s
     state.groups[id].key_uri = key.key_uri;
   }
   if (!config) return {};
-  for (const admin::NodeProblem& problem : admin::ask_problems(config->rpc).value_or(std::vector<admin::NodeProblem>())) {
+  for (const admin::NodeProblem& problem :
+       admin::ask_problems(config->rpc).value_or(std::vector<admin::NodeProblem>())) {
     state.problems.push_back(problem.text);
     if (problem.subject == port::kRejectedFiles) state.rejection = problem.text;
   }

@@ -162,7 +162,7 @@ class TestHosts {
         previous.release == process.record.release ? previous.previous_release : previous.release;
     if (step.install.is_rollback) process.record.previous_release.clear();
     node::Revocations revoked = node::parse_revocations(process.files[node::kRevokedNamesFile]);
-          revoked.merge(node::parse_revocations(step.install.revocations));
+    revoked.merge(node::parse_revocations(step.install.revocations));
     process.files = step.install.files;
     for (const CertificateSpec& spec : step.certificates) {
       const auto validity = x509::Validity::days(deployment.certificate_days);

@@ -48,7 +48,8 @@ Result<std::string> vote_on_proposal(const Deployment& deployment, const VoteReq
   if (before.status != admin::ProposalStatus::open)
     return fail(Code::refused, "proposal {} is no longer open: its status is {}", request.proposal,
                 text_of(before.status));
-  if (!request.accepted.has(Risk::outage) && !request.disagrees) TRY(check_keeps_quorum(*view->state, before.changes()));
+  if (!request.accepted.has(Risk::outage) && !request.disagrees)
+    TRY(check_keeps_quorum(*view->state, before.changes()));
   const auto warning = TRY(admin::check_execution_rules(*client, before.changes()));
   const auto after = TRY(admin::vote(*client, committee, std::span(&key, 1), {request.proposal, !request.disagrees}));
   return fmt::format("proposal {} ({}) is {}: {}{}", after.id, admin::words_of(after.proposal),

@@ -14,8 +14,8 @@ struct VoteRequest {
   Risks accepted = {};
 };
 
-// Casts the organisation's vote, and returns a description of the proposal and its votes. Unless an outage is accepted, it fails
-// if the proposal would cost the group its quorum.
+// Casts the organisation's vote, and returns a description of the proposal and its votes. Unless an outage is accepted,
+// it fails if the proposal would cost the group its quorum.
 Result<std::string> vote_on_proposal(const Deployment& deployment, const VoteRequest& request);
 
 }  // namespace hanse::deploy

@@ -107,7 +107,8 @@ TEST(Envelope, ItemsAreBoundedBeforeMemoryIsTaken) {
 
 TEST(Envelope, AGatewayFindsTheFeaturesInAStatusOnly) {
   const Features known = Features::known();
-  EXPECT_EQ(features_in_status(encode_peer(group::SyncStatus{.header = {{1}}, .supported_features = known.bits})), known);
+  EXPECT_EQ(features_in_status(encode_peer(group::SyncStatus{.header = {{1}}, .supported_features = known.bits})),
+            known);
   EXPECT_EQ(features_in_status(encode_peer(group::SyncStatus{.header = {{1}}})), Features());
   EXPECT_EQ(features_in_status(encode_peer(group::BlockRequest{1, 2})), std::nullopt);
 }

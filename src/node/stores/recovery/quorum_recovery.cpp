@@ -196,8 +196,7 @@ Result<ordering::RecoveryPoint> take_statements(const NodeConfig& config, const 
   return stopped->take_statements(statements);
 }
 
-Result<GroupRecovery> recover_group(std::span<const NodeConfig* const> nodes, const std::string& id,
-                                    Risks accepted) {
+Result<GroupRecovery> recover_group(std::span<const NodeConfig* const> nodes, const std::string& id, Risks accepted) {
   InspectedMembers intact, others;
   for (const NodeConfig* node : nodes) {
     const GroupFolder* group = find_group(*node, id);

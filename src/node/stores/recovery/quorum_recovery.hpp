@@ -32,7 +32,7 @@ std::string to_text(const ordering::LostLog& lost);
 struct StatementRequest {
   std::vector<std::string> lost;  // In the format of to_text(). Observers are not waited for.
   std::optional<View> view;       // The view in which others resume. If absent, this node chooses it.
-  Risks accepted = {};  // data_loss: the members that lost their logs may be a quorum.
+  Risks accepted = {};            // data_loss: the members that lost their logs may be a quorum.
 };
 Result<SignedStatement> make_statement(const NodeConfig& config, const GroupFolder& group,
                                        const StatementRequest& request);

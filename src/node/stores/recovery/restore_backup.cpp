@@ -100,7 +100,8 @@ Result<BlockNumber> check_history(const GroupFolder& group, const std::string& s
     return known_config({folder, own.genesis, own.key.public_key}).value_or(own.genesis.config);
   };
   const std::string& newer = known_at(saved).epoch > known_at(group.data_folder).epoch ? saved : group.data_folder;
-  const bool is_silent = !options.accepted.has(Risk::rollback) && can_fetch_again({newer, own.genesis, own.key.public_key});
+  const bool is_silent =
+      !options.accepted.has(Risk::rollback) && can_fetch_again({newer, own.genesis, own.key.public_key});
   return options.check_history(group, known_at(newer), is_silent);
 }
 
@@ -154,7 +155,8 @@ Result<BackedUpGroups> restore_groups(ConfigFile& facts, const std::string& from
   for (const GroupFolder& group : groups) TRY(activate_store(facts.text_or(group.id, "node", ""), group));
   // After a rollback of all members, data.config may be of an epoch above all backups. The node writes it again.
   for (const GroupFolder& group : groups)
-    if (std::error_code ignored; options.accepted.has(Risk::rollback)) fs::remove(group.data_folder + ".config", ignored);
+    if (std::error_code ignored; options.accepted.has(Risk::rollback))
+      fs::remove(group.data_folder + ".config", ignored);
   return restored;
 }
 
@@ -243,7 +245,8 @@ Result<RestoredGroups> restore_backup(const std::string& from, const NodeConfig&
     else lacking.push_back(group);
   }
   if (lacking.empty() && !lacks_more && !is_resumed) return std::unexpected(nothing_to_restore(from, config, out));
-  const bool keeps_tikv = config.storage == StorageEngine::tikv && !options.accepted.has(Risk::data_loss) && !is_resumed;
+  const bool keeps_tikv =
+      config.storage == StorageEngine::tikv && !options.accepted.has(Risk::data_loss) && !is_resumed;
   AwaitedBlocks awaited;
   for (const GroupFolder& group : lacking) {
     const auto history = check_history(group, fs::path(from) / "groups" / group.id / "data", options);

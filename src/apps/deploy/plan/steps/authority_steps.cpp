@@ -27,8 +27,7 @@ bool holds_everywhere(const Context& context, const std::function<bool(const Pro
         std::ranges::count(process.certificates, kOrganisationCa, &CertificateSpec::authority) == 0)
       return true;
     const ProcessState& state = context.state_of(process);
-    return context.is_known(process.host) && !state.is_interrupted && state.rejection.empty() &&
-           holds(process, state);
+    return context.is_known(process.host) && !state.is_interrupted && state.rejection.empty() && holds(process, state);
   });
 }
 

@@ -78,7 +78,8 @@ void compare_unit(const ProcessState& state, const InstallRequest& wanted, FileC
   note(!changes_release && state.unit != wanted.unit, "replace the unit file", true);
   note(!changes_release && state.running_release != wanted.record.release, "run the installed release", true);
   note(!state.is_enabled, "enable the unit", false);
-  if (!state.rejection.empty()) changes.details.push_back("load its files again, because it reports: " + state.rejection);
+  if (!state.rejection.empty())
+    changes.details.push_back("load its files again, because it reports: " + state.rejection);
   // Otherwise, the difference is explained by the edit or the interruption that this step repairs.
   if (!state.unapplied_settings.empty() && !state.is_interrupted && !changes.needs_restart &&
       settings_among(state.files) == settings_among(wanted.files)) {
