@@ -3,13 +3,14 @@
 // Copyright the Hanse authors
 // This build beside an earlier one, in turn: for each figure the ratio of the two, as the median of all rounds and the interval
 // in which it lies with 95 %. Above 1 this build takes more; of tx/s it makes more.
-//   --release 0.2.0   --rounds 20   --txs 20000   --seconds 4   --accounts 1000000   --batch 10
+//   --release 0.4.0   --rounds 20   --txs 20000   --seconds 4   --accounts 1000000   --batch 10
 //   --only 'TEXT|TEXT': the workloads whose names contain one of these
 import { hanse, option } from '../tests/e2e/harness/chain.mjs';
-import { columns, inProcessOf, isSelected, measureChain, releasedProgram, table, withInterval } from './figures.mjs';
+import { kLastRelease, releasedProgram } from '../tests/released/program.mjs';
+import { columns, inProcessOf, isSelected, measureChain, table, withInterval } from './figures.mjs';
 import { compareBuilds, conditions } from './session.mjs';
 
-const [release, rounds, txs, seconds] = [option('release', '0.2.0'), option('rounds', 20), option('txs', 20_000), option('seconds', 4)];
+const [release, rounds, txs, seconds] = [option('release', kLastRelease), option('rounds', 20), option('txs', 20_000), option('seconds', 4)];
 const load = ['--txs', String(txs)];
 const realistic = {
   'distinct senders, ERC-20': { workload: 'erc20', txs },

@@ -33,10 +33,7 @@ function measureFirstReceipt(roundTripMs) {
 
 // The pause is measured from the first restart, because unpacking on four hosts at once starves this machine's nodes.
 function measureUpgrade(from) {
-  const prepare = operator => {
-    operator.set('deployment', { release: from, agent: release });
-    operator.set('chain', { execution: 'v1' });
-  };
+  const prepare = operator => operator.set('deployment', { release: from });
   return withChain({ prepare }, async operator => underLoad(await operator.urls(), async load => {
     const began = now();
     const command = operator.start('upgrade', '--release', release);

@@ -54,7 +54,6 @@ export function withInterval(values) {
   for (let chance = 0.5 ** n, sum = chance; sum <= 0.025; sum += chance) { chance *= (n - outside) / (outside + 1); ++outside; }
   return median(values).toFixed(2) + (outside ? ` (${sorted[outside - 1].toFixed(2)}–${sorted[n - outside].toFixed(2)})` : '');
 }
-export const releasedProgram = commit => execFileSync(join(root, 'tests/released/build'), [commit], { encoding: 'utf8' }).trim().split(' ')[1];
 // What this script prints when it is called with `one WHAT`, and its chains are those of another hanse program.
 export const inProcessOf = (program, what) => JSON.parse(execFileSync(process.argv[0], [process.argv[1], 'one', JSON.stringify(what)],
   { env: { ...process.env, HANSE: program }, encoding: 'utf8' }));

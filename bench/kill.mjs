@@ -3,14 +3,15 @@
 // Measures the restart of one node after SIGKILL, with a release and with this build. Each round starts the node cleanly,
 // sends ERC-20 transfers, kills the node and starts it again. The times run from the start of the process to the first
 // response to eth_blockNumber, and to the receipt of a new transfer. The database stays in the page cache.
-//   --txs 150000   --rounds 3   --accounts 1000000   --release 0.2.0 (or none)
+//   --txs 150000   --rounds 3   --accounts 1000000   --release 0.4.0 (or none)
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { accounts, assert, get, hanse, now, option, rpc, sleep, transfer, until } from '../tests/e2e/harness/chain.mjs';
-import { cpuUs, median, outputDirectory, releasedProgram, summary, table } from './figures.mjs';
+import { kLastRelease, releasedProgram } from '../tests/released/program.mjs';
+import { cpuUs, median, outputDirectory, summary, table } from './figures.mjs';
 import { batch, conditions, withSession } from './session.mjs';
 
-const [release, rounds, txs] = [option('release', '0.2.0'), option('rounds', 3), option('txs', 150_000)];
+const [release, rounds, txs] = [option('release', kLastRelease), option('rounds', 3), option('txs', 150_000)];
 const kTimeoutMs = 600_000;
 const kPollMs = 10;
 const kColumns = { responds: 'first eth_blockNumber, s', receipt: 'first receipt, s', cpu: 'CPU until then, s' };

@@ -5,14 +5,15 @@
 //   --sustained-txs 600000     the long run; --sustained-seconds S sets its duration instead
 //   --txs 20000                the warm-up and the short run
 //   --seconds 30               the run at half load
-//   --release 0.3.0            or none
+//   --release 0.4.0            or none
 //   --quorum FILE              GoQuorum's geth, which then runs --quorum-txs 30000 transfers among 10,000 accounts
 // The parts are named "sustained, CONFIGURATION, BINARY". Each one is saved in build/bench/sustained.json when it ends.
 import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { hanse, now, option } from '../tests/e2e/harness/chain.mjs';
 import { kCometBftSkipped, measureCometBft } from './cometbft.mjs';
-import { bytesWritten, cpuUs, isSelected, outputDirectory, peakRssMiB, releasedProgram, threadCpuUs, total } from './figures.mjs';
+import { kLastRelease, releasedProgram } from '../tests/released/program.mjs';
+import { bytesWritten, cpuUs, isSelected, outputDirectory, peakRssMiB, threadCpuUs, total } from './figures.mjs';
 import { GoQuorumSession } from './goquorum.mjs';
 import { withSession } from './session.mjs';
 import { DefaultSite, ProductionSite } from './site.mjs';
@@ -71,7 +72,7 @@ function measureSustained(options, { shortTxs, longTxs, longSeconds = 0, halfLoa
 
 // Runs the selected parts, and prints their report. A part that fails does not stop the others.
 export async function runSustained() {
-  const release = option('release', '0.3.0');
+  const release = option('release', kLastRelease);
   const sizes = {
     shortTxs: option('txs', 20_000), longTxs: option('sustained-txs', 600_000),
     longSeconds: option('sustained-seconds', 0), halfLoadSeconds: option('seconds', 30),

@@ -5,17 +5,18 @@
 // The critical path is the largest serial time of any pipeline stage, and limits the node on any number of cores. It
 // should not depend on the cores that the node has, so it is measured with each of --cores. The CPU time of an idle node
 // follows.
-//   --release 0.2.0   --rounds 6   --txs 60000   --accounts 1000000   --batch 10   --cores 1,2
+//   --release 0.4.0   --rounds 6   --txs 60000   --accounts 1000000   --batch 10   --cores 1,2
 //   --release none: measure only this build, which saves building the release
 //   --only 'TEXT|TEXT': the workloads whose names contain one of these
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { Chain, assert, hanse, now, option, sleep } from '../tests/e2e/harness/chain.mjs';
-import { inProcessOf, isSelected, median, outputDirectory, releasedProgram, table, threadCpuUs, total, withInterval } from './figures.mjs';
+import { kLastRelease, releasedProgram } from '../tests/released/program.mjs';
+import { inProcessOf, isSelected, median, outputDirectory, table, threadCpuUs, total, withInterval } from './figures.mjs';
 import { allowedCores } from './node-processes.mjs';
 import { alternatingOrder, compareBuilds, conditions } from './session.mjs';
 
-const [release, rounds, txs] = [option('release', '0.2.0'), option('rounds', 6), option('txs', 60_000)];
+const [release, rounds, txs] = [option('release', kLastRelease), option('rounds', 6), option('txs', 60_000)];
 const single = ['writer', 'sync', 'group'], columns = [...single, 'execution', 'admission', 'work', 'network', 'rocksdb:high', 'rocksdb:low', 'all'];
 
 const coreCounts = option('cores', allowedCores().length > 1 ? '1,2' : '1').split(',').map(Number);

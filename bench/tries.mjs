@@ -6,7 +6,7 @@
 // A round is long enough to hold a flush of the store: shorter ones differ by a fifth with whether they meet one.
 // At last the chain without tries switches them on.
 //   --rounds 20   --accounts 100000   --txs 120000   --seconds 3   --only transfer|erc20
-import { accounts as testAccounts, Chain, ethers, now, option } from '../tests/e2e/harness/chain.mjs';
+import { accounts as testAccounts, Chain, ethers, kSinceStateTries, now, option } from '../tests/e2e/harness/chain.mjs';
 import { median, table, withInterval } from './figures.mjs';
 
 const [rounds, accounts, txs, seconds] = [option('rounds', 20), option('accounts', 100_000), option('txs', 120_000), option('seconds', 3)];
@@ -26,7 +26,7 @@ async function compare(workload) {
     '--pids', chain.pids().join(','), '--receivers', String(accounts), ...args);
   try {
     for (const kind of kinds) {
-      chains.push(await Chain.make({ args: ['--state-root', kind] }));
+      chains.push(await Chain.make({ withoutFeatures: kind === 'trie' ? [] : kSinceStateTries }));
       chains.at(-1).start();
       bench(chains.at(-1), '--txs', String(accounts), '--batch', '100');
     }

@@ -6,7 +6,6 @@
 //   --quick 1          without the power cuts at every boundary, the store's speed, and all kills but two
 //   --losses all       the workloads of `accept disk` in their whole length, with every kind of loss at each boundary instead of one
 //   --vault PROGRAM    a real `vault` or `bao` in place of the mock
-//   --older PROGRAM    a hanse that knows no encryption: it must refuse the store
 import { deepStrictEqual as same } from 'node:assert';
 import { execFile, execFileSync, spawn } from 'node:child_process';
 import { createDecipheriv, createHmac, randomBytes, scryptSync } from 'node:crypto';
@@ -25,8 +24,8 @@ const password = put('password', 'correct horse battery\n');
 const nodeOf = (chain, i) => join(chain.dir, `node${i}`), dataOf = (chain, i) => join(nodeOf(chain, i), 'groups/group0/data');
 
 // While this program goes on serving and sending.
-const run = (args, program = hanse) => new Promise(done => {
-  execFile(program, args, { timeout: 300_000 }, (error, stdout, stderr) => done({ status: error ? error.code : 0, stdout, text: stdout + stderr }));
+const run = args => new Promise(done => {
+  execFile(hanse, args, { timeout: 300_000 }, (error, stdout, stderr) => done({ status: error ? error.code : 0, stdout, text: stdout + stderr }));
 });
 async function does(...args) {
   const { status, stdout, text } = await run([...args, '-o', 'json']);
@@ -175,20 +174,6 @@ async function changedTable(chain) {
   assert(!existsSync(join(outside, 'damaged')), 'half a backup stays');
 }
 
-async function olderProgram(chain, program) {
-  const copy = join(outside, 'older');
-  cpSync(nodeOf(chain, 0), copy, { recursive: true });
-  for (const [cause, key] of [[/is encrypted/, 'groups/group0/node.key'], [/data format 5/]]) {
-    const { status, text } = await run(['node', 'run', '--dir', copy], program);
-    assert(status === 1 && cause.test(text), `the older program: ${status} ${text}`);
-    if (!key) continue;
-    rmSync(join(copy, key));
-    await does('encryption', 'decrypt', join(nodeOf(chain, 0), key), join(copy, key));
-  }
-  await does('backup', copy, join(outside, 'after-older'));
-  console.log('an older program refuses the key, and the store, which stays whole');
-}
-
 async function archives(chain) {
   const node = nodeOf(chain, 0), archive = join(outside, 'archive'), genesis = join(node, 'groups/group0/genesis');
   const made = await does('archive', 'make', node, '--to', archive, '--keep', '257');
@@ -269,7 +254,6 @@ async function anExistingNode(chain) {
   await kill(running, 'SIGTERM');
   await wrongKeys(chain);
   await changedTable(chain);
-  if (option('older', '')) await olderProgram(chain, option('older', ''));
   await archives(chain);
   await keyServices(chain);
   rmSync(dataOf(chain, 0), { recursive: true });

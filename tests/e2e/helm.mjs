@@ -4,15 +4,14 @@
 // Installs, upgrades and rolls back the Helm chart on a real Kubernetes control plane, and runs the Compose file. A
 // mock kubelet runs the containers' real commands in namespaces. It needs root, and `./dev setup accept helm`.
 //   --stages compose,chart,organisation,consortium,manifest
-//   --old FILE    the binary of release 0.1.1, which then creates the volumes that the chart takes over
 import { execFileSync } from 'node:child_process';
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { hanse, option } from './harness/chain.mjs';
+import { hanse } from './harness/chain.mjs';
 import { Machine } from './harness/machines.mjs';
 import { enterNamespaces } from './harness/namespaces.mjs';
-import { scenario, skip, skipScript } from './harness/runner.mjs';
+import { scenario, skipScript } from './harness/runner.mjs';
 import { selectStages } from './harness/stages.mjs';
 import { installMonitoring, rejectBadValues } from './helm/chart.mjs';
 import { Cluster, missingTools } from './helm/cluster.mjs';
@@ -84,9 +83,6 @@ if (stages.includes('organisation')) {
 if (stages.includes('consortium'))
   await step('two organisations create a chain, and a third joins', () =>
     runConsortium(release('bank-a'), release('bank-b'), release('bank-c')));
-if (stages.includes('manifest')) {
-  const old = option('old', hanse);
-  if (old === hanse) skip('volumes written by release 0.1.1', 'pass --old; the current binary writes them instead');
-  await step('the chart takes over the volumes of the manifest', () => replaceManifest(release('old'), old));
-}
+if (stages.includes('manifest'))
+  await step('the chart takes over the volumes of the manifest', () => replaceManifest(release('old'), hanse));
 finish(true);

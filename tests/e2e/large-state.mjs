@@ -2,16 +2,12 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
 // A node whose state trie exceeds its cache is killed in the middle of a checkpoint, and recovers.
-//   --release 0.1.1   also check that this release rejects a partial checkpoint, and opens a completed one
 import assert from 'node:assert/strict';
-import { execFileSync, spawnSync } from 'node:child_process';
 import { once } from 'node:events';
-import { cpSync, existsSync, readFileSync, readdirSync, rmSync } from 'node:fs';
+import { existsSync, readFileSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
-import { accept, accounts, hanse, option, root, rpc, until } from './harness/chain.mjs';
+import { accept, accounts, rpc, until } from './harness/chain.mjs';
 
-const release = option('release', '');
-const older = release && execFileSync(join(root, 'tests/released/build'), [release], { encoding: 'utf8' }).trim().split(' ')[1];
 const state = ['--accounts', '30000'];
 
 // Checkpoints bypass the write-ahead log, so a crash leaves as much of one as the last flush wrote. A flush starts a log.
@@ -19,23 +15,13 @@ const newestLog = chain => readdirSync(join(chain.dir, 'node0/groups/group0/data
 const wasPartial = chain => ['node.log', 'node.out'].map(name => join(chain.dir, 'node0/log', name))
   .some(file => existsSync(file) && readFileSync(file, 'utf8').includes('partly written checkpoint'));
 
-// Runs the release on a copy of node 0, because it may open the database and change it. Returns its output.
-function rejectionBy(program, chain) {
-  const copy = join(chain.dir, 'copy');
-  cpSync(join(chain.dir, 'node0'), copy, { recursive: true, filter: path => !path.endsWith('.sock') });
-  const { stdout, stderr } = spawnSync(program, ['node', 'run', '--dir', copy], { encoding: 'utf8', timeout: 10_000 });
-  rmSync(copy, { recursive: true });
-  return stdout + stderr;
-}
-
 // Checks the receipts, and balances on both nodes.
 const load = chain => chain.jsonLater('bench', 'run', '--rpc', `${chain.web3(0)},${chain.web3(1)}`, ...state, '--txs', '250');
 
-await accept('large-state', { nodes: 2, program: older || hanse }, async chain => {
-  chain.program = hanse;
+await accept('large-state', { nodes: 2 }, async chain => {
   chain.configure(0, 'limits', 'memory_budget_mb', 171);
-  const start = async program => {
-    const child = chain.startNode(0, program);
+  const start = async () => {
+    const child = chain.startNode(0);
     await until('node 0 is ready', 60_000, async () => (await fetch(`${chain.console(0)}/readyz`)).ok);
     return child;
   };
@@ -53,9 +39,7 @@ await accept('large-state', { nodes: 2, program: older || hanse }, async chain =
     await load(chain);
     head = Number(await rpc(chain.web3(0), 'eth_blockNumber'));
     await stop(node, 'SIGKILL');
-    const rejection = older && rejectionBy(older, chain);
     node = await start();
-    if (older && wasPartial(chain)) assert.match(rejection, /format 7|batches are missing/);
   }
 
   await chain.all(i => until(`node ${i} has block ${head}`, 60_000, async () => Number(await rpc(chain.web3(i), 'eth_blockNumber')) >= head));
@@ -65,7 +49,7 @@ await accept('large-state', { nodes: 2, program: older || hanse }, async chain =
     assert.deepEqual(proofs[0], proofs[1]);
   }
   await stop(node, 'SIGTERM');
-  await start(older || hanse);
+  await start();
   await load(chain);
   await chain.agree();
   assert.deepEqual(readdirSync(join(chain.dir, 'node0/groups/group0')).filter(name => name.includes('damaged')), []);

@@ -4,8 +4,7 @@
 // Groups of mixed kinds and suites are created, joined, stopped, removed and recovered under load on four running nodes. The first
 // group and its clients notice nothing, and threads, files, metrics and memory return. Then organisations found a group by proposal,
 // and people make mistakes.
-//   lifecycle.mjs [--groups 10] [--form pro] [--stages cycle,founders,mistakes,crashes,leftovers] [--older PROGRAM]
-// With --older, there is one other stage, in which a peer and (in the Pro form) services run that earlier release.
+//   lifecycle.mjs [--groups 10] [--form pro] [--stages cycle,founders,mistakes,crashes,leftovers]
 import { execFile, spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { readFileSync, readdirSync, readlinkSync, renameSync, rmSync, writeFileSync } from 'node:fs';
@@ -18,7 +17,7 @@ const { accept, accounts, assert, hanse, now, option, root, rpc, sleep, until } 
 const { Client } = await import('./harness/load.mjs');
 
 const Socket = createRequire(join(root, 'demo/package.json'))('ws');
-const PATIENCE_MS = 60_000, older = option('older', '');
+const PATIENCE_MS = 60_000;
 const run = promisify(execFile);
 const eventually = (what, condition) => until(what, PATIENCE_MS, condition);
 let chain;
@@ -236,25 +235,6 @@ async function crashes() {
   await holds(1, 'group0', await deploy(0, 'group0'));
 }
 
-// On a chain without stopped groups, which an earlier release would run.
-async function earlierRelease() {
-  const runOlder = async dir => { chain.run('chain', 'stop', dir); await run(older, ['chain', 'start', dir]); };
-  const { sealers } = await group('key', folder(0));
-  const { genesis } = await group('new', chain.dir, 'both', '--node', 'node3', '--sealer', sealers[0], '--open');
-  await runOlder(folder(3));
-  for (const service of chain.services(0)) if (!service.folder.endsWith('rpc0')) await runOlder(service.folder);
-  await holds(0, 'group0', await deploy(3, 'group0'));
-  await refused(/upgrade it/, group('stop', folder(3), 'both'));
-  await group('join', folder(0), genesis);
-  await holds(3, 'both', await deploy(0, 'both'));
-  await group('stop', folder(0), 'both', '--accept=outage');
-  await group('start', folder(0), 'both');
-  await holds(0, 'both', await deploy(3, 'both'));
-  await group('new', chain.dir, 'without', '--node', 'node0,node1,node2');
-  await holds(2, 'without', await deploy(0, 'without'));
-  await chain.agree();
-}
-
 // A node that was removed from the chain, and the line of a group whose folder was deleted.
 async function leftovers() {
   await chain.jsonLater('node', 'remove', chain.dir, 'node3');
@@ -276,7 +256,7 @@ async function leftovers() {
 }
 
 const stages = { cycle, founders, mistakes, crashes, leftovers };
-const chosen = older ? [earlierRelease] : selectStages(Object.keys(stages)).map(name => stages[name]);
+const chosen = selectStages(Object.keys(stages)).map(name => stages[name]);
 await accept('lifecycle', { funded: false }, async made => {
   chain = made;
   writeFileSync(join(chain.dir, 'contract.hex'), '0x6006600c60003960066000f3600035600055');

@@ -90,7 +90,7 @@ async function interrupted() {
     'certificate revoke work payments', 'client renew work payments', 'certificate renew work --new-key', 'certificate distrust work a-ca'])
     await checkResumes(command);
 
-  // What an interrupted `new-authority` of an older release leaves.
+  // The files that releases before 0.4.0 left if `new-authority` was interrupted.
   for (const extension of ['crt', 'key']) cpSync(`work/ca/ca.${extension}`, `work/ca/a-ca-2.${extension}`);
   cpSync('b/ca/ca.key', 'work/ca/ca.key');
   rejected('doctor work', /ca\.key: .*does not match the CA certificate/);

@@ -3,13 +3,11 @@
 // Copyright the Hanse authors
 // The pool and fees on a governed chain that starts without coins: docs/develop/transactions.md.
 //   --stages variants,paced    only these stages
-//   --old PROGRAM              also upgrades a chain from that release, which must lack the execution rules v2
 import { deepStrictEqual as same, match, rejects, throws } from 'node:assert';
-import { execFileSync } from 'node:child_process';
 import { once } from 'node:events';
-import { readFileSync, rmSync } from 'node:fs';
+import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { accept, accounts, assert, ethers, hanse, now, option, rpc, until } from './harness/chain.mjs';
+import { accept, accounts, assert, ethers, kSinceExecutionV2, now, rpc, until } from './harness/chain.mjs';
 import { selectStages } from './harness/stages.mjs';
 import { signNative } from './history/native.mjs';
 
@@ -187,25 +185,18 @@ function foundGroup(chain, id) {
   return readFileSync(join(chain.dir, `${id}.genesis`), 'utf8');
 }
 
-const old = option('old', '');
-await accept('pool, a group that votes for the rules v2', { funded: false, args: ['--execution', 'v1'] }, async chain => {
-  if (old) {
-    rmSync(chain.dir, { recursive: true });
-    execFileSync(old, ['chain', 'new', chain.dir, ...Object.entries(chain.ports).flatMap(([name, port]) => [`--${name}-port`, String(port)])]);
-  }
+await accept('pool, a gas price under the rules v1', { nodes: 1, funded: false, withoutFeatures: kSinceExecutionV2 }, async chain => {
+  const genesis = join(chain.dir, 'node0/groups/group0/genesis'), text = readFileSync(genesis, 'utf8');
+  writeFileSync(genesis, text.replace('[alloc]', `[alloc]\n${text.match(/^governor.0 = (\w+)/m)[1]} = ${COIN}`));
+  chain.start();
+  match(chain.run('proposal', 'new', chain.dir, 'setting', 'tx_gas_price', '0x1'), /governors without coins cannot vote/);
+});
+
+await accept('pool, a group that votes for the rules v2', { funded: false, withoutFeatures: kSinceExecutionV2 }, async chain => {
   const enable = ['setting', 'feature_execution_v2', '1'];
-  chain.children = await chain.all(node => chain.startNode(node, node === 3 && old ? old : hanse));
+  chain.children = await chain.all(node => chain.startNode(node));
   await connected(chain);
   await rejects(decide(chain, 'mint', payee, 1), /feature_execution_v2/);
-  if (old) {
-    await decide(chain, 'account', accounts[3].address, 'frozen');
-    await rejects(send(chain, accounts[3], {}), /Account is frozen/);
-    await send(chain, accounts[3], {}, 3);
-    for (let nonce = 0; nonce < 8; nonce++) await mined(chain, await send(chain, accounts[8], { nonce }, nonce % 4));
-    await chain.agree(30_000);
-    await rejects(decide(chain, ...enable), /runs an older version/);
-    assert(!foundGroup(chain, 'mixed').includes('execution_v2'), 'a new group must have rules that the old node can run');
-  }
   await stopNode(chain.children[3]);
   await until('node3 is gone', 20_000, async () => Number(await rpc(chain.web3(0), 'net_peerCount')) === 2);
   await rejects(decide(chain, ...enable), /version of node \w+ is unknown/);

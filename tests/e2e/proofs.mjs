@@ -11,7 +11,7 @@ import { createServer } from 'node:http';
 import { createRequire } from 'node:module';
 import { join } from 'node:path';
 import { json } from 'node:stream/consumers';
-import { accept, accounts, assert, ethers, option, root, rpc, until } from './harness/chain.mjs';
+import { accept, accounts, assert, ethers, kSinceStateTries, option, root, rpc, until } from './harness/chain.mjs';
 import { Client } from './harness/load.mjs';
 import { expectRefusal } from './harness/commands.mjs';
 import { requirePackages } from './harness/npm.mjs';
@@ -155,7 +155,7 @@ await accept('proofs, a new group', {}, async chain => {
   checkFile(chain, receipt);
 });
 
-await accept('proofs, a group that votes for them', { funded: false, args: ['--state-root', 'write-set'] }, async chain => {
+await accept('proofs, a group that votes for them', { funded: false, withoutFeatures: kSinceStateTries }, async chain => {
   chain.start();
   const before = await deploy(chain.web3(0)), genesis = join(chain.dir, 'node0/groups/group0/genesis');
   const make = (name, ...subject) => ['proof', 'make', join(chain.dir, name), '--rpc', chain.web3(0), '--genesis', genesis, ...subject];

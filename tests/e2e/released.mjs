@@ -3,24 +3,26 @@
 // Copyright the Hanse authors
 // What a release stored, answered and offered holds in this build (tests/released/README.md). Each recorded chain is opened,
 // asked everything again, goes on, and is fetched anew by a node that lost its disk, which runs all of its blocks again.
-// Then nodes of that release and of this build share one chain, for which the release is built.
+// Then nodes of the last release and of this build share one chain, for which that release is built.
 //   --stored or --neighbours     one of the two
-//   --release 0.1.1              share a chain with this release only, and build no other
+//   --outdated 0.3.1             instead, check that this build refuses the processes of that release
 //   --archives tools,fabric      check only the stored archives with these names, one at a time
 //   --unused FILE                with --archives: write the corrections that were not needed to this file
 //   --jobs 3                     with --stored: how many archives to check at a time
-import { execFileSync, spawn, spawnSync } from 'node:child_process';
+import { spawn, spawnSync } from 'node:child_process';
 import { once } from 'node:events';
 import { existsSync, mkdtempSync, readFileSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
 import { request } from 'node:https';
 import { tmpdir } from 'node:os';
 import { basename, dirname, join } from 'node:path';
 import { Corrections, ask, askOne, compare, load } from '../released/answers.mjs';
-import { archiveNames, chainReleaseOf, isOmitted, parseArchiveNames, requiredArchives, workspaceNames } from '../released/archives.mjs';
+import { archiveNames, parseArchiveNames, requiredArchives, workspaceNames } from '../released/archives.mjs';
 import { deployments } from '../released/deployments.mjs';
 import { Development } from '../released/development.mjs';
 import { goOn } from '../released/go_on.mjs';
 import { neighbours } from '../released/neighbours.mjs';
+import { checkOutdated } from '../released/outdated.mjs';
+import { kLastRelease, releasedProgram } from '../released/program.mjs';
 import { loseDisk, openStored, startInStep } from '../released/stored_chain.mjs';
 import { compareSurface, surfaceOf } from '../released/surface.mjs';
 import { inSandbox, sandboxProblem } from '../released/workspaces/sandbox.mjs';
@@ -30,11 +32,11 @@ import { scenario, skip } from './harness/runner.mjs';
 const kJobs = 3;
 const recorded = join(root, 'tests/released'), shared = join(process.env.HANSE_SHARED ?? join(root, '../shared'), 'data/released');
 // The directories in `recorded` are named by version. Those in `shared` may be named by commit.
-const kReleaseName = /^(\d+\.\d+\.\d+(-rc\d+)?|[0-9a-f]{7,})$/;
+const kReleaseName = /^(\d+\.\d+\.\d+|[0-9a-f]{7,})$/;
 const releasesIn = folder => (existsSync(folder) ? readdirSync(folder) : []).filter(name => kReleaseName.test(name));
 const foldersIn = folder => releasesIn(folder).map(name => join(folder, name));
 const releases = releasesIn(recorded);
-const recordedSurface = release => readFileSync(join(recorded, release, 'surface.txt'), 'utf8').trim().split('\n');
+const lastSurface = readFileSync(join(recorded, kLastRelease, 'surface.txt'), 'utf8').trim().split('\n');
 const corrections = new Corrections(join(recorded, 'corrections.txt'));
 // Of these each node answers the same about a block, whatever came after it.
 const isOfOneBlock = ([method, block]) => ['eth_getBlockByNumber', 'eth_getBlockReceipts'].includes(method) && /^0x/.test(block);
@@ -60,14 +62,6 @@ async function askDevelopment(questions) {
   return answers;
 }
 
-// Returns the broken promises in the surfaces of all releases that use the chain of `chainRelease`.
-async function checkSurfaces(chain, chainRelease) {
-  const users = releases.filter(release => chainReleaseOf(release) === chainRelease && !isOmitted(release, 'surface'));
-  if (users.length === 0) return [];
-  const current = await surfaceOf(chain);
-  return users.flatMap(release => compareSurface(recordedSurface(release), current));
-}
-
 async function checkStored(chain, folder) {
   const lines = load(join(folder, 'answers.jsonl.xz')), isOfDevelopment = ([[first]]) => first === 'dev', ofChain = lines.filter(line => !isOfDevelopment(line)), breaks = [];
   const check = async (some, answer) => breaks.push(...compare(some, await answer(some.map(([question]) => question)), corrections));
@@ -75,7 +69,7 @@ async function checkStored(chain, folder) {
   await check(ofChain, questions => ask(chain, questions));
   if (folder.startsWith(recorded)) {
     await check(lines.filter(isOfDevelopment), askDevelopment);
-    breaks.push(...await checkSurfaces(chain, basename(folder)));
+    if (basename(folder) === kLastRelease) breaks.push(...compareSurface(lastSurface, await surfaceOf(chain)));
     assert(/result/.test(await askOverTls(chain)), 'no answer over TLS');
   }
   await goOn(chain);
@@ -145,10 +139,8 @@ async function checkConcurrently() {
 async function stored() {
   await scenario('every release has its archives', () => {
     for (const name of archiveNames) assert(archivesNamed(name).length > 0, `no release has recorded ${name}.tar.xz`);
-    for (const release of releases) {
-      const files = [join(chainReleaseOf(release), 'chain.tar.xz'), ...requiredArchives(release).map(name => join(release, `${name}.tar.xz`))];
-      for (const file of files) assert(existsSync(join(recorded, file)), `${recorded} lacks ${file}`);
-    }
+    for (const file of releases.flatMap(release => requiredArchives(release).map(name => join(release, `${name}.tar.xz`))))
+      assert(existsSync(join(recorded, file)), `${recorded} lacks ${file}`);
   });
   const unused = await checkConcurrently();
   // A correction may be about a chain that is not here.
@@ -158,19 +150,16 @@ async function stored() {
   });
 }
 
-async function inOneChain() {
-  const release = option('release', '');
-  const folders = foldersIn(recorded).filter(folder => !release || release === basename(folder));
-  assert(folders.length > 0, `${recorded} has no release ${release}`);
-  for (const folder of folders) {
-    const [version, program] = execFileSync(join(recorded, 'build'), [basename(folder)], { encoding: 'utf8', stdio: ['ignore', 'pipe', 'inherit'] }).trim().split(' ');
-    await inChain(`${version} and this build in one chain`, join(recorded, chainReleaseOf(version), 'chain.tar.xz'), chain => neighbours(chain, program));
-  }
+function inOneChain() {
+  const program = releasedProgram();
+  return inChain(`${kLastRelease} and this build in one chain`, join(recorded, kLastRelease, 'chain.tar.xz'), chain => neighbours(chain, program));
 }
 
 if (option('archives', '')) {
   for (const name of parseArchiveNames(option('archives', ''))) await checkArchives(name);
   if (option('unused', '')) writeFileSync(option('unused', ''), JSON.stringify(corrections.unused()));
+} else if (option('outdated', '')) {
+  await checkOutdated(releasedProgram(option('outdated', '')));
 } else {
   const only = ['--stored', '--neighbours'].find(part => process.argv.includes(part));
   if (only !== '--neighbours') await stored();

@@ -93,9 +93,9 @@ const events = {
     if (world.pair)
       for (const name of ['data', 'data.initialised', 'data.config']) rmSync(join(world.pair.standby, 'groups/group0', name), { recursive: true, force: true });
     for (const name of ['config.ini', 'conf/access.ini', 'conf/ca.crt', 'conf/crl.pem']) rmSync(join(world.node.dir, name));
-    world.run('restore', world.path('../backup'), world.node.dir, '--trust-credentials');
+    world.run('restore', world.path('../backup'), world.node.dir, '--accept=old-credentials');
     rmSync(join(world.node.dir, 'rpc1'), { recursive: true, force: true }); // The backup has brought the removed service back.
-    if (world.pair) world.run('site', 'promote', world.node.dir, '--accept-data-loss', '--votes');
+    if (world.pair) world.run('site', 'promote', world.node.dir, '--accept=data-loss', '--accept=double-vote');
     else expectOutput(1, /may be an old copy/, 'node', 'run', '--dir', world.node.dir);
     putBack(world, 'current', world.node.dir, ['conf/access.ini']);
     await start(world);
@@ -121,7 +121,7 @@ async function nameAProcessThatDoesNotConfirm(world) {
   const hung = world.gateway();
   process.kill(hung.pid, 'SIGSTOP');
   try {
-    expectOutput(1, /NOT IN FORCE on node0\/gateway0/, 'certificate', 'revoke', world.chain.dir, 'unconfirmed', '--force');
+    expectOutput(1, /NOT IN FORCE on node0\/gateway0/, 'certificate', 'revoke', world.chain.dir, 'unconfirmed', '--accept=outage');
   } finally { process.kill(hung.pid, 'SIGCONT'); }
 }
 

@@ -3,16 +3,16 @@
 // Copyright the Hanse authors
 // Four organisations on separate hosts upgrade, enable access control and add a standby, and then run under load and random
 // faults. Needs root for the network namespaces.
-//   --from 0.2.0   the commit or the binary that creates the network; `none` uses this build and skips the upgrade
+//   --from none      create the network with this build instead of the last release, and skip the upgrade
 //   --minutes 60     the duration of the random faults
 //   --batch 20       the number of token transfers that are sent together
 //   --seed 1         fixes the choices, but not the timing
 //   --keep           keep the directory after a failure, with the whole transcript
 import assert from 'node:assert/strict';
-import { execFileSync } from 'node:child_process';
-import { appendFileSync, existsSync, mkdirSync, readdirSync } from 'node:fs';
-import { join, resolve } from 'node:path';
-import { hanse, now, option, root } from './harness/chain.mjs';
+import { appendFileSync, mkdirSync, readdirSync } from 'node:fs';
+import { join } from 'node:path';
+import { kLastRelease, releasedProgram } from '../released/program.mjs';
+import { hanse, now, option } from './harness/chain.mjs';
 import { requireStrace } from './harness/interrupt.mjs';
 import { enterNamespaces } from './harness/namespaces.mjs';
 import { scenario, skip, skipScript } from './harness/runner.mjs';
@@ -27,12 +27,6 @@ import { networkProcedures, nodeProcedures } from './soak/procedures.mjs';
 import { checkResources, sampleResources } from './soak/resources.mjs';
 import { TokenLoad } from './soak/token-load.mjs';
 import { upgrade } from './soak/upgrade.mjs';
-
-function findFirstProgram(from) {
-  if (from === 'none') return hanse;
-  if (existsSync(from)) return resolve(from);
-  return execFileSync(join(root, 'tests/released/build'), [from], { encoding: 'utf8', stdio: ['ignore', 'pipe', 'inherit'] }).trim().split(' ')[1];
-}
 
 async function step(network, name, action) {
   network.log(`# ${name}`);
@@ -99,7 +93,8 @@ async function soak(network, firstProgram) {
   checkResources(samples);
 }
 
-const firstProgram = findFirstProgram(option('from', '0.2.0')); // A build needs the machine's own network.
+const from = option('from', kLastRelease);
+const firstProgram = from === 'none' ? hanse : releasedProgram(from); // A build needs the machine's own network.
 const problem = await enterNamespaces({ networkOnly: true });
 if (problem) await skipScript(problem);
 await requireStrace();

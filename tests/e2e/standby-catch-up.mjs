@@ -3,12 +3,13 @@
 // Copyright the Hanse authors
 // A returning standby is sent what it has missed, however large the ledger is, and has the files that a takeover needs.
 // --ledger-mb 2000   --missed-mb 40   The sizes of the transactions that are sent before, and during, each absence.
-// --release 0.2.0                     Instead, upgrades a pair of that release one process at a time, under load.
+// --upgrade                           Instead, upgrades a pair of the last release one process at a time, under load.
 import { execFileSync } from 'node:child_process';
 import { randomBytes } from 'node:crypto';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { accept, accounts, assert, ethers, hanse, now, option, root, rpc, until } from './harness/chain.mjs';
+import { kLastRelease, releasedProgram } from '../released/program.mjs';
+import { accept, accounts, assert, ethers, hanse, now, option, rpc, until } from './harness/chain.mjs';
 import { attempt, expectOutput } from './harness/commands.mjs';
 import { metric } from './harness/site/heavy.mjs';
 import { Pair } from './harness/site/pair.mjs';
@@ -173,10 +174,9 @@ async function catchUp(chain) {
   await checkNothingIsLost(site);
 }
 
-const release = option('release', ''), args = ['--console', 'admin'];
-if (release) {
-  const [, program] = execFileSync(join(root, 'tests/released/build'), [release], { encoding: 'utf8' }).trim().split(' ');
-  await accept(`a pair upgrades from ${release}`, { nodes: 1, args, program }, upgradeInTurn);
+const args = ['--console', 'admin'];
+if (process.argv.includes('--upgrade')) {
+  await accept(`a pair upgrades from ${kLastRelease}`, { nodes: 1, args, program: releasedProgram() }, upgradeInTurn);
 } else {
   await accept('standby catch-up', { nodes: 1, args }, catchUp);
 }

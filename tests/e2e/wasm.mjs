@@ -9,7 +9,7 @@ import { once } from 'node:events';
 import { writeFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { join } from 'node:path';
-import { accept, accounts, ethers, freePorts, hanse, root, rpc, until } from './harness/chain.mjs';
+import { accept, accounts, ethers, freePorts, hanse, kSinceExecutionV2, root, rpc, until } from './harness/chain.mjs';
 import { requirePackages } from './harness/npm.mjs';
 import { assertFails, checkCommands, checkFiles, deployByCommand } from './wasm/commands.mjs';
 import { abi, calldata, compileWat, counters, initCode, invalidModules, word } from './wasm/counters.mjs';
@@ -175,7 +175,7 @@ async function assertServesLiquidClients(chain, index) {
 
 const wasmPort = ['--wasm-port', String(await freePorts(18400, 5))];
 
-await accept('wasm, an existing group', { funded: false, room: 1, args: ['--execution', 'v1', ...wasmPort] }, async chain => {
+await accept('wasm, an existing group', { funded: false, room: 1, args: wasmPort, withoutFeatures: kSinceExecutionV2 }, async chain => {
   chain.start();
   await enableByVote(chain);
   await decide(chain, 'deployers', '2', 'and', 'deployer', stranger.address, '0');

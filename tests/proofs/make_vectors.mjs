@@ -14,7 +14,7 @@ import { request } from 'node:http';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { json } from 'node:stream/consumers';
-import { accounts, assert, Chain, ethers, hanse, option, until } from '../e2e/harness/chain.mjs';
+import { accounts, assert, Chain, ethers, hanse, kSinceStateTries, option, until } from '../e2e/harness/chain.mjs';
 import { plantFaults } from './faults.mjs';
 
 const scratch = mkdtempSync(join(tmpdir(), 'hanse-vectors-')), file = join(scratch, 'proof.json');
@@ -39,9 +39,9 @@ async function batch(url, method, params) {
 }
 
 // A running chain of its own, of which `body` takes the good proofs.
-async function withGroup({ nodes = 1, room = 0, consensus = 'pbft', args = [], sm = false }, body) {
+async function withGroup({ nodes = 1, room = 0, consensus = 'pbft', args = [], sm = false, withoutFeatures }, body) {
   if (done.includes(body.name)) return;
-  const chain = await Chain.make({ nodes, room, consensus, funded: false, args: ['--open', ...args, ...(sm ? ['--sm'] : [])] });
+  const chain = await Chain.make({ nodes, room, consensus, withoutFeatures, funded: false, args: ['--open', ...args, ...(sm ? ['--sm'] : [])] });
   const groupFile = (i, name) => join(chain.dir, `node${i}/groups/group0`, name);
   const port = native => (native ? ['--rpc', chain.native(0), '--group', 'group0'] : ['--rpc', chain.web3(0)]);
   const keyring = ['--accounts', join(chain.dir, 'accounts')];
@@ -220,7 +220,7 @@ function write(vectors) {
 try {
   await withGroup({}, claims);
   await withGroup({ sm: true }, smSuite);
-  await withGroup({ args: ['--state-root', 'write-set'] }, lateTries);
+  await withGroup({ withoutFeatures: kSinceStateTries }, lateTries);
   await withGroup({ nodes: 2 }, exchange);
   await withGroup({ nodes: 4, room: 1 }, members);
   await withGroup({ nodes: 3, consensus: 'raft' }, raft);

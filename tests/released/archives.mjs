@@ -8,11 +8,7 @@ export const workspaceNames = ['tools', 'operations', 'safeguards', 'tikv', 'dep
 // The slowest come first. deployments.mjs describes groups, sites and access.
 export const archiveNames = ['chain', 'groups', 'sites', 'access', ...workspaceNames];
 
-// These releases omit their chains. They use that of 0.3.0-rc1 for their surface and to run alongside the current build.
-const kBorrowers = ['0.3.0', '0.3.1', '0.4.0-rc1', '0.4.0-rc2', '0.4.0-rc3'];
-export const chainReleaseOf = release => kBorrowers.includes(release) ? '0.3.0-rc1' : release;
-
-// Returns whether omitted.txt excuses an archive, or with the name `surface` the file surface.txt.
+// Returns whether omitted.txt excuses an archive.
 export function isOmitted(release, name) {
   const lines = readFileSync(new URL('omitted.txt', import.meta.url), 'utf8').split('\n').map(line => line.split(' | '));
   return lines.some(([version, names]) => version === release && names.split(' ').includes(name));

@@ -6,7 +6,7 @@ import { execFileSync } from 'node:child_process';
 import { randomUUID } from 'node:crypto';
 import { readFileSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { Chain, accounts, assert, freePorts, hanse, post, rpc, setKey, until } from '../e2e/harness/chain.mjs';
+import { Chain, accounts, assert, freePorts, hanse, kSinceExecutionV2, post, rpc, setKey, until } from '../e2e/harness/chain.mjs';
 import { initCode } from '../e2e/history/counter.mjs';
 import { signNative } from '../e2e/history/native.mjs';
 import { allReady } from '../e2e/harness/site/faults.mjs';
@@ -172,7 +172,7 @@ function passProposal(chain, ...change) {
 // Four nodes with an access policy, audit logs and an export. Their group moves from execution rules v1 to v2, and then depends
 // on v2: governors without coins vote despite a gas price, they mint coins, and a sender cannot afford tx_gas_limit.
 const access = {
-  options: { funded: false, args: ['--execution', 'v1'] },
+  options: { funded: false, withoutFeatures: kSinceExecutionV2 },
   async create(chain) {
     createPolicy(chain);
     await startInStep(chain);

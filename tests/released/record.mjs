@@ -8,12 +8,14 @@ import { execFileSync } from 'node:child_process';
 import { cpSync, existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { chainReleaseOf, isOmitted, parseArchiveNames, requiredArchives, workspaceNames } from './archives.mjs';
+import { isOmitted, parseArchiveNames, requiredArchives, workspaceNames } from './archives.mjs';
+import { releasedProgram } from './program.mjs';
 import { inSandbox } from './workspaces/sandbox.mjs';
 
 const here = fileURLToPath(new URL('.', import.meta.url));
-const [version, program] = execFileSync(join(here, 'build'), process.argv.slice(2, 3), { encoding: 'utf8', stdio: ['ignore', 'pipe', 'inherit'] }).trim().split(' ');
+const version = process.argv[2];
 if (!existsSync(join(here, version, 'commit'))) throw new Error('first write the commit to tests/released/VERSION/commit');
+const program = releasedProgram(version);
 process.env.HANSE = program;              // read by chain.mjs
 const { Chain, option, root, rpc } = await import('../e2e/harness/chain.mjs');
 const { ask, askOne, common } = await import('./answers.mjs');
@@ -24,7 +26,7 @@ const { openStored, pack, startInStep } = await import('./stored_chain.mjs');
 const { tell } = await import('./story.mjs');
 const { surfaceOf } = await import('./surface.mjs');
 
-const folder = join(here, version), archive = join(here, chainReleaseOf(version), 'chain.tar.xz');
+const folder = join(here, version), archive = join(folder, 'chain.tar.xz');
 const kStateful = /Filter|eth_(un)?subscribe|[sS]end(Raw)?Transaction|rpc\.discover/;   // held by the tests of their clients
 
 async function inCopy(use) {
@@ -89,7 +91,7 @@ function recordSurface() {
     const all = [...(await rpc(chain.web3(0), 'rpc.discover')).methods, ...(await rpc(chain.native(0), 'rpc.discover')).methods].map(({ name }) => name);
     const left = all.filter(name => !kStateful.test(name) && !questions.some(([method]) => method === name));
     if (left.length) throw new Error(`questions.mjs asks nothing of ${left.join(', ')}`);
-    if (!isOmitted(version, 'surface')) writeFileSync(join(folder, 'surface.txt'), (await surfaceOf(chain)).join('\n') + '\n');
+    writeFileSync(join(folder, 'surface.txt'), (await surfaceOf(chain)).join('\n') + '\n');
     return { questions, answers };
   });
 }
@@ -123,4 +125,3 @@ async function record(name) {
 provideCompanions();
 const chosen = option('archives', '');
 for (const name of chosen ? parseArchiveNames(chosen) : requiredArchives(version)) await record(name);
-if (isOmitted(version, 'chain') && !chosen) await recordSurface();

@@ -2,7 +2,7 @@
 // Copyright the Hanse authors
 // What a build offers, a line each: commands with options and arguments, methods with parameters, metrics with labels. What
 // must be given has a line `must …` besides. (Configuration keys: the nodes of a stored chain start with them, or not.)
-import { execFileSync, spawnSync } from 'node:child_process';
+import { execFileSync } from 'node:child_process';
 import { hanse, rpc } from '../e2e/harness/chain.mjs';
 import { Development } from './development.mjs';
 
@@ -51,30 +51,20 @@ async function metrics(url) {
   return [...lines];
 }
 
-let commandLines; // Listing them starts one process per command, so all releases share the result.
-
 // `chain` has run and answered: what was never counted has no metric.
 export async function surfaceOf(chain) {
-  commandLines ??= [...commands()];
   const development = await Development.start();
   try {
-    const all = [...commandLines, ...await methods('web3', chain.web3(0)), ...await methods('native', chain.native(0)),
+    const all = [...commands(), ...await methods('web3', chain.web3(0)), ...await methods('native', chain.native(0)),
       ...await methods('fisco2', `${chain.native(0)}/v2`), ...await methods('dev', development.url), ...await metrics(chain.console(0))];
     return [...new Set(all)].sort();
   } finally { await development.stop(); }
 }
 
-// Help omits the options that `--accept` replaces, but the parser must still take them.
-function isHiddenOption(line) {
-  const [, words, takesValue] = line.match(/^option (.* --[a-z-]+)( VALUE)?$/) ?? [];
-  const parse = () => spawnSync(hanse, [...words.split(' '), ...(takesValue ? ['x'] : []), '--no-such-option'], { encoding: 'utf8' });
-  return words !== undefined && parse().stderr.includes('unknown option "--no-such-option"');
-}
-
 // What `was` offered and `is` does not, and what `is` asks for that `was` did not.
 export function compareSurface(was, is) {
   const old = new Set(was), present = new Set(is);
-  const gone = was.filter(line => !line.startsWith('must ') && !present.has(line) && !isHiddenOption(line)).map(line => `gone: ${line}`);
+  const gone = was.filter(line => !line.startsWith('must ') && !present.has(line)).map(line => `gone: ${line}`);
   const subject = must => must.split(' ').slice(1, -1).join(' ');
   const asked = is.filter(line => line.startsWith('must ') && !old.has(line) && (old.has(`command ${subject(line)}`) || old.has(`method ${subject(line)}`)));
   return [...gone, ...asked.map(line => `asked for besides: ${line.slice(5)}`)];

@@ -6,6 +6,7 @@ import { createHash } from 'node:crypto';
 import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { releasedProgram } from '../../released/program.mjs';
 import { hanse, root } from '../harness/chain.mjs';
 
 function pack(name, program, ...options) {
@@ -24,10 +25,7 @@ export const nextRelease = () => pack('next', hanse, '--mark', 'next');
  * The binary of an earlier commit. The first call on a machine builds it.
  * @param {string} commit
  */
-export function oldRelease(commit) {
-  const built = execFileSync(join(root, 'tests/released/build'), [commit], { encoding: 'utf8', stdio: ['ignore', 'pipe', 'inherit'] });
-  return pack(commit, built.trim().split(' ')[1]);
-}
+export const oldRelease = commit => pack(commit, releasedProgram(commit));
 
 /**
  * A release whose binary is a shell script. `cases` are branches of a `case` statement on its first two arguments; it

@@ -3,7 +3,7 @@
 // Creates the organisations, the orderers' identities and a genesis block that Fabric's own nodes accept.
 import { Chain } from '../harness/chain.mjs';
 import { editSettings, freeFabricPort, load, without } from '../fabric/channel.mjs';
-import { editGenesis } from '../fabric/following.mjs';
+import { editGenesis, removeFabricRules } from '../fabric/following.mjs';
 
 const { genesisLike } = await load('facts/genesis.mjs');
 const { setValue } = await load('wire/configuration.mjs');
@@ -21,6 +21,7 @@ function adaptToFabric(root, { consensus, version, orgs, smartBft, isNative }) {
   const { Application, Orderer } = root.groups;
   for (const mspId of Object.keys(Application.groups).sort().slice(orgs)) delete Application.groups[mspId];
   setValue(Orderer, 'BatchTimeout', orderer.BatchTimeout, { timeout: kBatchTimeout });
+  if (!isNative) removeFabricRules(root);
   if (consensus === 'bft' && !isNative) {
     const metadata = encode(orderer.smartbft.Options, { ...kSmartBftOptions, ...smartBft });
     setValue(Orderer, 'ConsensusType', orderer.ConsensusType, { type: 'BFT', metadata });
@@ -34,7 +35,7 @@ function adaptToFabric(root, { consensus, version, orgs, smartBft, isNative }) {
 export async function createChannel({ consensus, version, orgs = 2, orderers = consensus === 'bft' ? 4 : 1, smartBft, isNative = false, change = () => {} }) {
   const nodes = Math.max(orderers, orgs);
   const chain = await Chain.make({ nodes });
-  const create = (name, ...args) => chain.json('channel', 'new', name, '--dir', chain.dir, '--no-join', ...isNative ? ['--fabric-peers'] : ['--validation', 'legacy'], ...args);
+  const create = (name, ...args) => chain.json('channel', 'new', name, '--dir', chain.dir, '--no-join', ...isNative ? ['--fabric-peers'] : [], ...args);
   create('unused', '--fabric-port', String(await freeFabricPort(nodes)));
   for (let i = orderers; i < nodes; i++) editSettings(chain, i, without('orderer'));
   const descriptor = create('mychannel', '--consensus', consensus === 'bft' ? 'pbft' : 'raft');

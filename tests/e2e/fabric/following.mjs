@@ -7,17 +7,26 @@ import { until } from '../harness/chain.mjs';
 import { editSettings, load, without } from './channel.mjs';
 
 const { MockOrderer } = await load('differential/mock_orderer.mjs');
+const { genesisLike } = await load('facts/genesis.mjs');
 const { codesOf, commitHashOf } = await load('wire/blocks.mjs');
+const { setValue } = await load('wire/configuration.mjs');
+const { common, make } = await load('wire/messages.mjs');
 const { Network, payloadOf } = await load('wire/network.mjs');
 
 export const portOf = address => Number(address.split(':')[1]);
+
+// Removes the capability that enables Fabric's validation rules, which the channels of configtxgen and some stored ones lack.
+export function removeFabricRules(root) {
+  setValue(root.groups.Application, 'Capabilities', common.Capabilities, { capabilities: { V2_5: make(common.Capability) } });
+}
 
 // Creates the organisations and the genesis block of `mychannel`, whose only orderer is left to the test. Returns the descriptor.
 export function createFollowedChannel(chain, firstPort, validation) {
   const create = (name, ...args) => chain.json('channel', 'new', name, '--dir', chain.dir, '--no-join', '--consensus', 'raft', ...args);
   create('unused', '--fabric-port', String(firstPort));
   for (let i = 1; i < chain.count; i++) editSettings(chain, i, without('orderer'));
-  const descriptor = create('mychannel', '--validation', validation);
+  const descriptor = create('mychannel');
+  if (validation === 'legacy') editGenesis(descriptor, genesis => genesisLike(genesis, { change: removeFabricRules }));
   editSettings(chain, 0, without('orderer'));
   return descriptor;
 }

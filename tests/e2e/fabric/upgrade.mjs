@@ -1,25 +1,25 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// Four nodes of a release are upgraded one at a time, while clients write to a PBFT channel and a Raft channel through all of them.
+// Four nodes of the last release are upgraded one at a time, while clients write to a PBFT channel and a Raft channel through all of them.
 // No acknowledged transaction may be lost, and all peers must have the same validation codes and commit hashes.
-//   --release 0.3.1  --txs 50 (per client and mix of versions)
-import assert from 'node:assert/strict';
+//   --txs 50 (per client and mix of versions)
 import { execFileSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { releasedProgram } from '../../released/program.mjs';
 import { openStored } from '../../released/stored_chain.mjs';
-import { option, root } from '../harness/chain.mjs';
+import { option } from '../harness/chain.mjs';
 import { scenario } from '../harness/runner.mjs';
-import { kRsa, replaceOrdererTlsKey, waitUntilReady } from './administration.mjs';
+import { waitUntilReady } from './administration.mjs';
 import { fabricTests } from './channel.mjs';
 import { withProbe } from './probed.mjs';
 import { kDefinition, onFreePorts } from './stored.mjs';
 import { Writer, checkAgreement, checkNothingLost } from './writers.mjs';
 
-// The stored channel that each release starts with.
-const kArchives = { '0.1.1': '1303555a', '0.2.0': '88210deb', '0.3.0': '5a6b911d', '0.3.1': '5a6b911d' };
+// The stored channel that the release starts with.
+const kArchive = 'stored/5a6b911d.tar.xz';
 
-async function upgradeUnderLoad(chain, networks, release) {
+async function upgradeUnderLoad(chain, networks) {
   const writers = networks.flatMap(network => network.peers.map((_, i) => new Writer(network, i)));
   const update = (channel, ...args) => chain.jsonLater('channel', 'update', channel, '--dir', chain.dir, ...args);
   try {
@@ -32,10 +32,6 @@ async function upgradeUnderLoad(chain, networks, release) {
       }
       await Promise.all(writers.map(writer => writer.commits(option('txs', 50))));
       for (const network of networks) await checkAgreement(network);
-      if (i !== 2 || release !== '0.1.1') continue;
-      // That release accepts only P-256 keys. The running node keeps its old key, and does not restart again.
-      replaceOrdererTlsKey(chain, i, kRsa);
-      await assert.rejects(update('raft', '--remove-consenter', networks[1].orderers[i].address, '--add-consenter', join(chain.dir, 'node2')), /these nodes are outdated/);
     }
   } finally { await Promise.all(writers.map(writer => writer.stop())); }
   for (const writer of writers) await checkNothingLost(writer);
@@ -43,16 +39,15 @@ async function upgradeUnderLoad(chain, networks, release) {
 }
 
 async function upgradeRelease() {
-  const release = option('release', '0.3.1');
-  const [, old] = execFileSync(join(root, 'tests/released/build'), [release], { encoding: 'utf8', stdio: ['ignore', 'pipe', 'inherit'] }).trim().split(' ');
-  const chain = await openStored(join(fabricTests, `stored/${kArchives[release]}.tar.xz`));
+  const old = releasedProgram();
+  const chain = await openStored(join(fabricTests, kArchive));
   try {
     const descriptor = await onFreePorts(chain, JSON.parse(readFileSync(join(chain.dir, 'recorded.json'))));
     execFileSync(old, ['channel', 'new', 'raft', '--consensus', 'raft', '--dir', chain.dir]);
     for (let i = 0; i < chain.count; i++) chain.startNode(i, old);
     for (const channel of ['mychannel', 'raft']) await chain.all(i => waitUntilReady(chain, i, channel));
     await withProbe(descriptor, { definition: { ...kDefinition, sequence: 2 } }, pbft =>
-      withProbe({ ...descriptor, channel: 'raft' }, { definition: kDefinition }, raft => upgradeUnderLoad(chain, [pbft, raft], release)));
+      withProbe({ ...descriptor, channel: 'raft' }, { definition: kDefinition }, raft => upgradeUnderLoad(chain, [pbft, raft])));
   } finally { chain.end(); }
 }
 

@@ -79,6 +79,10 @@ function noteEnded(chain) {
   if (started.delete(chain) && started.size === 0) signals.forEach(signal => process.off(signal, endAllAndLeave));
 }
 
+// For Chain.make(): the features that a stored group lacks if it has execution rules v1, or no state tries either.
+export const kSinceExecutionV2 = ['execution_v2', 'messages_v2', 'wasm', 'tx_identity_v2', 'confidential_payments', 'timed_governance'];
+export const kSinceStateTries = ['state_trie', 'ethereum_header', 'privacy_contracts', ...kSinceExecutionV2];
+
 export class Chain {
   /** @type {string} */ form;
   /** @type {string} */ dir;
@@ -90,7 +94,8 @@ export class Chain {
   // `room`: for so many nodes that join later, whose ports follow. Without `funded` nobody has coins, and a committee governs.
   // With `--form pro` every program that makes a chain gives each node two RPC services and two gateways, with `--form max`
   // also two executors, a standby and TiKV; `--consensus` is its kind. With `--tlcp` its nodes have SM2 certificates and dial with TLCP.
-  static async make({ nodes = 4, room = 0, funded = true, args = [], program = hanse, form = option('form', 'air'), consensus = option('consensus', 'pbft') } = {}) {
+  static async make({ nodes = 4, room = 0, funded = true, args = [], program = hanse, form = option('form', 'air'), consensus = option('consensus', 'pbft'),
+    withoutFeatures = [] } = {}) {
     const chain = new Chain();
     chain.program = program;
     chain.form = form;
@@ -107,6 +112,10 @@ export class Chain {
     if (form === 'max') args = [...args, ...Object.entries(await chain.servers()).flatMap(([name, { address }]) => [`--${name}`, address])];
     chain.run('chain', 'new', chain.dir, '--nodes', String(nodes), ...(funded ? ['--fund-test-accounts'] : []),
       ...Object.entries(chain.ports).flatMap(([name, port]) => [`--${name}-port`, String(port)]), ...args);
+    for (const name of readdirSync(chain.dir, { recursive: true }).filter(path => withoutFeatures.length > 0 && path.endsWith('/genesis'))) {
+      const file = join(chain.dir, name);
+      writeFileSync(file, readFileSync(file, 'utf8').replace(new RegExp(`^(${withoutFeatures.join('|')}) = 1\n`, 'gm'), ''));
+    }
     return chain;
   }
   async servers(tikvFlags) { return this.startedServers ??= await (await import('./site/servers.mjs')).startServers(join(this.dir, '..'), tikvFlags); }

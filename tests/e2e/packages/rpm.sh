@@ -34,7 +34,7 @@ test "$(pgrep -x -u hanse hanse | sort | xargs)" = "$(xargs -n1 <<<"$before" | s
 
 rpm --upgrade hanse-*.rpm
 rpm --verify hanse
-test "$(rpm --query --queryformat 'hanse %{VERSION}' hanse)" = "$(hanse --version)"
+test "$(rpm --query --queryformat 'hanse %{VERSION}' hanse)" = "$(hanse --version | tr - '~')"
 test ! -e /usr/share/hanse/only-in-older
 test "$(main_pids)" = "$before"
 hanse bench transfer --txs 100

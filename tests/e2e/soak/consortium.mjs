@@ -114,7 +114,7 @@ function configureNode(node) {
   appendFileSync(node.configFile, `\n[limits]\nmemory_budget_mb = ${kMemoryBudgetMb}\n[console]\nenabled = yes\nindex = transactions\n`);
 }
 
-// Creates and starts the network with `program`, using only what release 0.1.1 supports.
+// Creates and starts the network with `program`.
 export async function startConsortium(network, program) {
   for (const name of kBanks) await addOrganisation(network, name, program);
   network.servers = { etcd: await startEtcd(join(network.dir, 'etcd'), [], kBridgeHost) };

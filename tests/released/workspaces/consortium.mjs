@@ -43,7 +43,7 @@ const groupStatus = {
   create() {
     for (const [group, verb] of [['paused', 'stop'], ['retired', 'remove']]) {
       run(`group new bank-a ${group} --no-proposal`);
-      run(`group ${verb} bank-a ${group} --force`);
+      run(`group ${verb} bank-a ${group} --accept outage`);
     }
   },
   read: async () => ({

@@ -39,9 +39,9 @@ const deployment = {
     write('host/.local/share/hanse/data/signer0/password.txt', 'herring and salt\n');
     run('deploy init bank-a');
     write('bank-a/deploy.ini', kFile);
-    run('deploy apply bank-a --force');
+    run('deploy apply bank-a --accept outage');
     run('transfer test1 5ether --from test0');
-    run('deploy upgrade bank-a --release second.tar.gz --force');
+    run('deploy upgrade bank-a --release second.tar.gz --accept outage');
     setKeys('bank-a/deploy.ini', { port_offset: 1 });
     write('host/interrupt', '');
     run('deploy apply bank-a', { status: 1 });
@@ -68,7 +68,7 @@ const deployment = {
   resume({ processes }) {
     run('deploy apply bank-a');
     assert.deepEqual(json('deploy status bank-a').plan.steps, []);
-    run('deploy rollback bank-a --force');
+    run('deploy rollback bank-a --accept outage');
     for (const { name } of processes) {
       const [, program] = read(`${kUnits}/hanse@${name}.service`).match(/^ExecStart=(\S+)/m);
       assert.match(read(program), /# first/, `${name} was not rolled back`);

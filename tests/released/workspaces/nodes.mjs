@@ -82,7 +82,7 @@ const rebuiltJournal = {
     await addBlockOnTikv();
     run(`storage move moved/node0 --to tikv --tikv 127.0.0.1:${kTikvPort}`);
     rmSync('moved/node0/groups/group0/journal', { recursive: true });
-    run('storage rebuild-journal moved/node0 --votes');
+    run('storage rebuild-journal moved/node0 --accept rollback');
     assert.equal(await addBlockOnTikv(), 2);
   }),
   resume: () => withServer(kTikvMock, async () => {

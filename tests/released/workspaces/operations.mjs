@@ -144,7 +144,7 @@ const wholeNode = {
     run('chain stop whole');
     run(`audit verify ${kNode} --head ${auditLog.logs[0].head}`);
     for (const lost of [kNode, 'ca']) rmSync(lost, { recursive: true });
-    run(`restore ${stored[1]} ${kNode} --trust-credentials`);
+    run(`restore ${stored[1]} ${kNode} --accept old-credentials`);
     run('chain start whole');
     run(`transfer test1 1 --from test0 ${kAsBilling}`);
     assert.match(run(`console ${kNode} users`), /ann/);

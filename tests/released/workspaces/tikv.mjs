@@ -42,7 +42,7 @@ async function interrupt(command) {
 async function checkPruning(ledgers) {
   const prune = ['storage', 'prune', kOriginal, '--tikv', `127.0.0.1:${kSecondPort}`, '-o', 'json'];
   assert.match(run(prune, { status: 1 }), /through block 2\), which has blocks/);
-  const pruning = start([...prune, '--only-copy']);
+  const pruning = start([...prune, '--accept=unseen-copy', '--accept=data-loss']);
   assert.equal(await pruning.ended, 0, pruning.output);
   assert.deepEqual(JSON.parse(pruning.output.match(/^\{[^]*\}/m)[0]).deleted, ledgers.map(({ prefix }) => prefix));
 }
@@ -52,8 +52,8 @@ async function checkLedgersContinue([, replaced, current]) {
   assert.equal(await addBlock('copy', current.prefix), 3);
   run(`storage verify ${kCopy}`);
   rmSync(`${kCopy}/groups/group0/journal`, { recursive: true });
-  run(`storage rebuild-journal ${kCopy} --votes`, { status: 1 });
-  assert.equal(json(`storage rebuild-journal ${kCopy} --votes --prefix ${replaced.prefix}`).groups[0].block_number, 2);
+  run(`storage rebuild-journal ${kCopy} --accept rollback`, { status: 1 });
+  assert.equal(json(`storage rebuild-journal ${kCopy} --accept rollback --prefix ${replaced.prefix}`).groups[0].block_number, 2);
   assert.equal(await addBlock('copy'), 3);
 }
 
@@ -67,7 +67,7 @@ const severalLedgers = {
     run(`backup ${kOriginal} backup`);
     await addBlock('original', listLedgers(kOriginal)[0].prefix);
     rmSync(`${kOriginal}/groups/group0/journal`, { recursive: true });
-    const restore = ['restore', 'backup', kOriginal, '--replace-tikv'];
+    const restore = ['restore', 'backup', kOriginal, '--accept=data-loss'];
     await interrupt(restore);
     run(restore);
     await addBlock('original', listLedgers(kOriginal)[2].prefix);

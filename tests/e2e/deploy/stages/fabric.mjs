@@ -2,12 +2,13 @@
 // Copyright the Hanse authors
 // Fabric peers and orderers: a BFT channel on four hosts and a Raft channel on three. The group uses Raft and node4 is
 // only an observer, so whatever is refused while node4 is down is refused for the sake of a channel.
-//   --from 0.3.1   the release to upgrade from, which is built once; "current" uses the binary under test
+//   --from VERSION   the release to upgrade from (default: the last one); "current" uses the binary under test
 import assert from 'node:assert/strict';
 import { X509Certificate, createPrivateKey } from 'node:crypto';
 import { copyFileSync, readFileSync, rmSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { join } from 'node:path';
+import { kLastRelease } from '../../../released/program.mjs';
 import { hanse, option, root, until } from '../../harness/chain.mjs';
 import { requirePackages } from '../../harness/npm.mjs';
 import { scenario } from '../../harness/runner.mjs';
@@ -186,13 +187,13 @@ async function retireConsenter(operator) {
 }
 
 export default function () {
-  const commit = option('from', '0.3.1');
+  const commit = option('from', kLastRelease);
   const from = commit === 'current' ? nextRelease() : oldRelease(commit);
   const to = currentRelease();
   const prepare = (operator, hosts) => {
     operator.env = hosts.recordSsh();
-    operator.set('deployment', { release: from, agent: to, certificate_days: 400, ready_seconds: 40 });
-    operator.set('chain', { execution: 'v1', consensus: 'raft' });
+    operator.set('deployment', { release: from, certificate_days: 400, ready_seconds: 40 });
+    operator.set('chain', { consensus: 'raft' });
     for (const host of operator.hosts) operator.set(`node ${nodeOf(host)}`, { fabric: 'peer, orderer' });
     operator.set('node node4', { role: 'observer' });
     operator.set('channel trade', {});

@@ -1,8 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
 // Rolling upgrades and rollbacks under load.
-//   --from 0.3.1   the release to upgrade from, which is built once; "current" uses the binary under test
+//   --from VERSION   the release to upgrade from (default: the last one); "current" uses the binary under test
 import assert from 'node:assert/strict';
+import { kLastRelease } from '../../../released/program.mjs';
 import { option } from '../../harness/chain.mjs';
 import { scenario } from '../../harness/runner.mjs';
 import { assertReceiptsAt, underLoad } from '../load.mjs';
@@ -59,13 +60,10 @@ async function switchUnderLoad(operator, args, release) {
 }
 
 export default function () {
-  const commit = option('from', '0.3.1');
+  const commit = option('from', kLastRelease);
   const from = commit === 'current' ? nextRelease() : oldRelease(commit);
   const to = currentRelease();
-  const prepare = operator => {
-    operator.set('deployment', { release: from, agent: to });
-    operator.set('chain', { execution: 'v1' });
-  };
+  const prepare = operator => operator.set('deployment', { release: from });
   return scenariosOnChain('upgrade', { prepare }, async operator => {
     let receipts = [];
     await scenario('apply does not change the release', () => keepReleaseOnApply(operator, from, to));
