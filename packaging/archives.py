@@ -64,7 +64,8 @@ License: Apache-2.0
 def write_papers(folder: pathlib.Path) -> None:
     """What Debian wants to find beside a program."""
     at = staging.built_at()
-    changes = CHANGELOG.format(version=staging.version(), maintainer=MAINTAINER, date=email.utils.formatdate(at))
+    changes = CHANGELOG.format(version=staging.system_version(), maintainer=MAINTAINER,
+                               date=email.utils.formatdate(at))
     staging.write(folder / "usr/share/doc/hanse/changelog.gz", gzip.compress(changes.encode(), mtime=0))
     staging.write(folder / "usr/share/doc/hanse/copyright", COPYRIGHT.format(year=time.gmtime(at).tm_year))
     staging.write(folder / "usr/share/lintian/overrides/hanse", OVERRIDES)
@@ -88,8 +89,9 @@ def packages_of_libraries(machine: staging.Machine) -> str:
 def write_control(folder: pathlib.Path, machine: staging.Machine) -> None:
     architecture = staging.output_of("dpkg-architecture", f"-t{machine.name}-linux-gnu", "-qDEB_HOST_ARCH").strip()
     files = sorted(path for path in folder.rglob("*") if path.is_file())
-    control = CONTROL.format(version=staging.version(), maintainer=MAINTAINER, libraries=packages_of_libraries(machine),
-                             architecture=architecture, size=sum(path.stat().st_size for path in files) // 1024,
+    control = CONTROL.format(version=staging.system_version(), maintainer=MAINTAINER, architecture=architecture,
+                             libraries=packages_of_libraries(machine),
+                             size=sum(path.stat().st_size for path in files) // 1024,
                              summary=staging.SUMMARY, description=staging.DESCRIPTION)
     sums = [f"{hashlib.md5(path.read_bytes()).hexdigest()}  {path.relative_to(folder)}\n" for path in files]
     staging.write(folder / "DEBIAN/control", control)
@@ -147,7 +149,7 @@ def write_rpm(directory: pathlib.Path, machine: staging.Machine) -> pathlib.Path
         (folder / "var/lib/hanse").mkdir(parents=True)
         stage_self_contained(folder / "usr", machine)
         staging.set_times(folder, staging.built_at())
-        return pack_rpm(folder, directory, machine, staging.version())
+        return pack_rpm(folder, directory, machine, staging.system_version())
 
 
 def owned_by_root(entry: tarfile.TarInfo) -> tarfile.TarInfo:
@@ -195,7 +197,7 @@ def zip_files(folder: pathlib.Path, path: pathlib.Path) -> None:
 
 
 def write_wheel(directory: pathlib.Path, machine: staging.Machine, has_html: bool = True) -> pathlib.Path:
-    release, tag = f"hanse-{staging.version()}", wheel_tag(machine)
+    release, tag = f"hanse-{staging.python_version()}", wheel_tag(machine)
     path = directory / f"{release}-{tag}.whl"
     with tempfile.TemporaryDirectory() as place:
         folder = pathlib.Path(place)
@@ -206,7 +208,7 @@ def write_wheel(directory: pathlib.Path, machine: staging.Machine, has_html: boo
         staging.stage_libraries(data / "data", machine)
         page_size.check(data, machine)
         (data / "data/bin").rename(data / "scripts")
-        staging.write(about / "METADATA", METADATA.format(version=staging.version(), summary=staging.SUMMARY,
+        staging.write(about / "METADATA", METADATA.format(version=staging.python_version(), summary=staging.SUMMARY,
                                                           description=staging.DESCRIPTION))
         staging.write(about / "WHEEL",
                       f"Wheel-Version: 1.0\nGenerator: hanse\nRoot-Is-Purelib: false\nTag: {tag}\n")

@@ -6,7 +6,7 @@
 name: hanse
 
 x-container: &container
-  image: localhost/hanse:0.4.0
+  image: localhost/hanse:0.5.0-dev
   read_only: true
   cap_drop: [ALL]
   security_opt: ["no-new-privileges:true"]

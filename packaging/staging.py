@@ -61,6 +61,15 @@ def version() -> str:
     return output_of(PROGRAM, "--version").split()[1]
 
 
+def system_version() -> str:
+    """Returns the version for dpkg and rpm, which sort a pre-release before its release if it has a tilde."""
+    return version().replace("-", "~")
+
+
+def python_version() -> str:
+    return version().replace("-dev", ".dev0")
+
+
 def built_at() -> int:
     """The time of every file is that of the commit: a commit gives the same bytes each time."""
     stamp = re.search(r"\+(\d{14})\.", version())
