@@ -14,6 +14,7 @@ from together import included_by
 
 BASE = "44a8218"
 RECENT_COMMITS = 100
+NOT_AN_INCLUDE = "^([^#]|#[^i]|#i[^n])"
 
 
 def git(root: pathlib.Path, *arguments: str) -> subprocess.CompletedProcess[str]:
@@ -59,15 +60,18 @@ def new_files(root: pathlib.Path) -> list[str]:
 def changed_files(root: pathlib.Path) -> set[str]:
     """Returns the files that differ from the last release, or that one of the latest commits has changed.
 
-    The second set matters when a release has just been recorded: the record must not exempt what lands with it."""
+    The second set matters when a release has just been recorded: the record must not exempt what lands with it.
+    A move, or an edit of only #include lines, is not a change."""
     releases = {path.read_text().strip() for path in root.glob("tests/released/*/commit")}
     distances = {name: int(git_output(root, "rev-list", "--count", f"{name}..HEAD")) for name in releases
                  if git(root, "merge-base", "--is-ancestor", name, "HEAD").returncode == 0}
     if not distances:
         raise SystemExit("cannot tell which files have changed: the history has no release of tests/released")
     newest = min(distances, key=lambda name: distances[name])
-    listings = [git_output(root, "diff", "--name-only", "--no-renames", newest, "--"),
-                git_output(root, "log", "--format=", "--name-only", "--no-renames", "-m", f"-{RECENT_COMMITS}"),
+    recent = git_output(root, "rev-list", f"-{RECENT_COMMITS}", "HEAD").split()
+    edits = ["--name-only", "-M", f"-G{NOT_AN_INCLUDE}"]
+    listings = [git_output(root, "diff", *edits, newest, "--"),
+                git_output(root, "log", "--format=", "--no-walk", "-m", *edits, *recent),
                 git_output(root, "ls-files", "-o", "--exclude-standard")]
     return {name for listing in listings for name in listing.splitlines()}
 
