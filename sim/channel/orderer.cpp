@@ -125,10 +125,14 @@ void Orderer::receive(const sim::WirePtr& wire) {
   if (const auto* vote = std::get_if<sim::SignedVote>(&wire->content)) {
     if (const Proposal* proposal = ordering::proposal_in(vote->message())) note_held(*proposal);
     if (honest_) world_.checkers().on_vote_arrives(*this, *vote);
-    return consenter.on_message(from, fabric::encode_message(fabric::SignedVote{vote->message(), vote->signature()}));
+    consenter.on_message(from, fabric::encode_message(fabric::SignedVote{vote->message(), vote->signature()}));
+    return;
   }
   const auto* peer = std::get_if<sim::PeerWire>(&wire->content);
-  if (!peer) return consenter.on_message(from, std::get<Bytes>(wire->content));
+  if (!peer) {
+    consenter.on_message(from, std::get<Bytes>(wire->content));
+    return;
+  }
   if (const auto* reply = std::get_if<group::ProposalReply>(&peer->message())) note_held(reply->proposal);
   if (const auto* reply = std::get_if<group::BlockReply>(&peer->message()))
     for (const CertifiedBlock& block : reply->blocks) note_held(block.proposal);

@@ -59,8 +59,7 @@ Head without_extension(Head head) {
   return head;
 }
 
-// Carry a SenderScope between processes. Older nodes skip `wants_sender` and reply with the hash alone, which has tag
-// 0. Older RPC services reject anything after the hash, so the node sends the sender only on request.
+// Carry a SenderScope between processes. The node sends the sender only on request.
 struct SubmitForSender {
   SubmitTransaction request;
   bool wants_sender = false;

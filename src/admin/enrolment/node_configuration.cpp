@@ -198,7 +198,7 @@ Result<Configured> configure_node(const ConfigureRequest& given) {
   change.write(request.folder + "/config.ini", text, kPublicMode);
   TRY(change.apply({}));
   if (!approval) return Configured::from_own_files;
-  TRY(enter_chain(request.folder, chain, true));  // A stopped node cannot check the quorum.
+  TRY(enter_chain(request.folder, chain, {Risk::outage}));  // A stopped node cannot check the quorum.
   return Configured::from_approval;
 }
 

@@ -21,7 +21,7 @@ Result<net::HttpResponse> get_monitoring_page(const rpc::RpcConfig& config, cons
   return console.get_and_wait(path);
 }
 
-// A release without the page may respond with any error, because its console handles unknown paths.
+// An exporter serves only /metrics.
 Result<rpc::ProcessStatus> query_process_status(const GetPage& get_page) {
   const auto page = TRY(get_page(rpc::kProcessStatusPath));
   if (page.status == 200) {

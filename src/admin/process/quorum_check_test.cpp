@@ -58,7 +58,7 @@ TEST(ChannelQuorumCheck, AllowsAStopThatCostsNoQuorum) {
   const std::map<std::string, MockPages> cases{
       {"a spare consenter", {status_page({{"trade", 1}}), metrics_page(0)}},
       {"an inactive orderer", {status_page({{"trade", -1}})}},
-      {"a released node", {metrics_page(1)}},
+      {"a process with only metrics", {metrics_page(1)}},
       {"a console that requires a login", {{rpc::kProcessStatusPath, {.status = 401}}, metrics_page(1)}},
       {"a page that is not a status", {{rpc::kProcessStatusPath, {.body = "<html>"}}, metrics_page(1)}}};
   for (const auto& [name, pages] : cases)

@@ -59,7 +59,7 @@ TEST_F(StoppedNodeStorage, ALedgerInMemoryHasNoDatabaseToWorkOn) {
 }
 
 TEST_F(StoppedNodeStorage, TikvCommandsRejectANodeOnRocksDb) {
-  EXPECT_EQ(rejection_of(rebuild_journals(node_, {}, true, notify_)), Code::not_supported);
+  EXPECT_EQ(rejection_of(rebuild_journals(node_, {.accepted = {Risk::two_primaries}}, notify_)), Code::not_supported);
   EXPECT_EQ(rejection_of(prune_storage(node_, std::nullopt)), Code::bad_request);
 }
 

@@ -50,7 +50,8 @@ class WholeBackup : public testing::Test {
   }
   void save(bool with_keys = true) { back_up(at("node0"), at("backup"), notify_, {.with_keys = with_keys}).value(); }
   Result<RestoreReport> restore(bool trusts_credentials = false) {
-    return restore_backup(at("backup"), at("node0"), {.trusts_credentials = trusts_credentials}, notify_);
+    const Risks accepted = trusts_credentials ? Risks{Risk::old_credentials} : Risks{};
+    return restore_backup(at("backup"), at("node0"), {.accepted = accepted}, notify_);
   }
   void lose_node() const { fs::rename(at("node0"), at("lost")); }
   Result<RotatedBackup> rotate(std::uint32_t keep, const std::string& node = "node0") {

@@ -14,7 +14,8 @@
 namespace hanse::fabric {
 namespace {
 
-constexpr const char* kFabricPeersHelp = "create only blocks that Hyperledger Fabric's own peers accept";
+constexpr const char* kFabricPeersHelp =
+    "create only blocks that Hyperledger Fabric's own peers accept; implies --validation fabric";
 
 cli::Answer join_answer(const JoinedChannel& joined, std::string text, Json json) {
   for (std::size_t i = 0; i < joined.outcomes.size(); ++i) {

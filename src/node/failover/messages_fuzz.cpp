@@ -17,8 +17,7 @@ FUZZ_TARGET(replication, .per_byte = 512) {
   begin_timeline(own.databases[0].second, 5, 2);
   CatchUpLog log(1'000);
   log.restart("g", decode_saved_log(input).value_or(SavedLog()).tail);
-  if (const auto follow = tars::decode<Follow>(input); follow && follow->holdings)
-    static_cast<void>(log.find_obstacle(own, *follow->holdings));
+  if (const auto follow = tars::decode<Follow>(input)) static_cast<void>(log.find_obstacle(own, follow->holdings));
   if (const auto told = tars::decode<Testify>(input)) static_cast<void>(find_missing(own, abridged(told->report)));
   auto rows = tars::decode<Rows>(input);
   const auto received = rows ? receive_rows(std::move(*rows)) : pass(rows);

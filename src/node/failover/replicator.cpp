@@ -229,7 +229,7 @@ void Replicator::begin(std::shared_ptr<port::Channel> channel, std::uint64_t cop
   copy_reason_ = find_obstacle(holdings).value_or("");
   if (!copy_reason_.empty()) return;
   next_missed_ = log_.first_index();
-  for (const DatabasePtr& database : databases_) database->sent = {holdings->batch_of(database->label())};
+  for (const DatabasePtr& database : databases_) database->sent = {holdings.batch_of(database->label())};
   transmit(databases_.front(), databases_.front()->sent.written, {.catches_up = true});
 }
 

@@ -61,7 +61,7 @@ class TestHosts {
       for (const Step* step : next_steps(next)) {
         taken.push_back(step->action == Action::vote ? step->summary
                                                      : fmt::format("{} {}", step->process, name_of(step->action)));
-        if (step->action >= Action::start) record_history(next, *step);
+        if (step->action >= Action::start) record_history(next);
         run(*step);
       }
     return taken;
@@ -94,7 +94,7 @@ class TestHosts {
   std::string policy;  // the text of access.ini, which edit() reads
 
  protected:
-  void record_history(const Plan& planned, const Step& step) {
+  void record_history(const Plan& planned) {
     local.history.push_back(planned.revision);
     for (auto& [name, host] : hosts)
       if (host.error.empty()) host.state.revision = planned.revision;
