@@ -13,7 +13,7 @@ from new_code import git_output
 
 # A string in a script, or the directory with which a template literal starts.
 PATH_LITERAL = re.compile(r"""['"`]([\w./-]*\w[\w./-]*?)(?:['"`]|/[\w-]*\$\{)""")
-# It only names the commit, so it changes even if no code does.
+# It names the commit, so it changes even if no code does. A test of the release's number lists CMakeLists.txt.
 VERSION_LIBRARY = "libversion.a"
 
 

@@ -62,7 +62,7 @@ const kVarying = new Set(['leader', 'leaderIndex', 'changeCycle', 'timeout', 'cl
 export function common(one, other, name) {
   if (kRising.has(name)) return { '~least': Math.min(one, other) };
   if (kGrowing.has(name) && Array.isArray(one)) return { '~includes': one };
-  if (kVarying.has(name)) return { '~varies': kindOf(one) };
+  if (kVarying.has(name) || /^hanse\/\d/.test(typeof one === 'string' ? one : '')) return { '~varies': kindOf(one) };
   const texts = [objectIn(one), objectIn(other)];
   if (texts.every(Boolean)) return { '~text': common(...texts) };
   if (Array.isArray(one) && Array.isArray(other) && one.length === other.length) return one.map((value, i) => common(value, other[i]));

@@ -5,6 +5,7 @@ import { execFileSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { accept, assert, hanse, rpc, until } from '../e2e/harness/chain.mjs';
+import { expectOutput } from '../e2e/harness/commands.mjs';
 import { Pair } from '../e2e/harness/site/pair.mjs';
 import { kLastRelease } from './program.mjs';
 
@@ -24,6 +25,8 @@ async function expectRefusals(directory, count) {
 /** @param {import('../e2e/harness/chain.mjs').Chain} chain */
 async function refuseMembers(chain) {
   for (const node of [0, 1, 2]) chain.startNode(node);
+  await until('node0 responds', 30_000, () => rpc(chain.web3(0), 'eth_blockNumber'));
+  expectOutput(1, /error +version: .* runs a release before/, 'doctor', join(chain.dir, 'node0'));
   chain.startNode(3, hanse);
   await expectRefusals(join(chain.dir, 'node3'), 3);
   const peerCount = async node => Number(await rpc(chain.web3(node), 'net_peerCount'));
@@ -39,6 +42,10 @@ async function refuseSite(chain) {
   const site = await Pair.prepare(chain);
   chain.run(...site.split);
   chain.run(...site.addStandby);
+  chain.start();
+  await site.lead('node0');
+  expectOutput(1, /nothing was restarted: .* runs a release before/, 'site', 'upgrade', site.node);
+  for (const name of ['standby0', 'rpc0', 'gateway0', '.']) chain.run('chain', 'stop', join(site.node, name));
   chain.startNode(0, hanse);
   await until('node0 is the primary', 30_000, () => site.primary() === 'node0');
   for (const name of ['rpc0', 'gateway0', 'standby0']) start(chain.program, join(site.node, name));

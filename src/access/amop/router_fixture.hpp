@@ -23,7 +23,6 @@ struct Held {  // a request that a client has
 struct Process {
   ProcessId id;
   std::uint64_t instance = 0;
-  bool is_earlier = false;  // of a release that has no private topics
   std::vector<SignedList> kept;
   std::unique_ptr<Router> router;
   std::map<ClientId, std::set<std::string>> clients;
@@ -53,7 +52,7 @@ class World {
     const auto links = linked;
     for (const auto& [a, b] : links)
       if (a == at || b == at) cut(a, b);
-    processes[at] = {.id = processes[at].id, .is_earlier = processes[at].is_earlier, .kept = processes[at].kept};
+    processes[at] = {.id = processes[at].id, .kept = processes[at].kept};
     start(at);
     for (const auto& [a, b] : links)
       if (a == at || b == at) link(a, b);
@@ -180,23 +179,7 @@ class World {
   void carry_out(std::size_t at, const ToProcess& effect) {
     const std::size_t to = effect.to.bytes[0];
     EXPECT_TRUE(linked.contains({std::min(at, to), std::max(at, to)}));
-    if (processes[to].is_earlier) expect_public(*effect.message);
-    if (!prng.chance(losses, 100))
-      wires[{at, to}].push_back(processes[at].is_earlier || processes[to].is_earlier ? as_earlier(*effect.message)
-                                                                                     : *effect.message);
-  }
-  // As an earlier release writes and reads it.
-  static Bytes as_earlier(const Bytes& bytes) {
-    PeerMessage message = *decode_peer_message(bytes);
-    if (auto* standing = std::get_if<Standing>(&message)) standing->lists = 0, standing->private_topics = 0;
-    if (auto* inner = std::get_if<PassOn>(&message)) inner->message = as_earlier(inner->message);
-    return encode(message);
-  }
-  static void expect_public(const Bytes& bytes) {
-    const PeerMessage message = *decode_peer_message(bytes);
-    EXPECT_LE(message.index(), PeerMessage(PassedOn()).index());
-    if (const auto* inner = std::get_if<PassOn>(&message)) expect_public(inner->message);
-    EXPECT_EQ(as_text(bytes).find("private/"), std::string_view::npos);
+    if (!prng.chance(losses, 100)) wires[{at, to}].push_back(*effect.message);
   }
   void carry_out(std::size_t at, const KeepList& effect) { processes[at].kept.push_back(effect.list); }
   void carry_out(std::size_t at, const RequestTo& effect) {

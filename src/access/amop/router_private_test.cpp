@@ -139,25 +139,6 @@ TEST_P(PrivateTopic, AProcessWithoutSuchAClientIsNotHeard) {
   }
 }
 
-TEST_P(PrivateTopic, AnEarlierReleaseHearsNothingOfItAndGoesOnWithPublicOnes) {
-  processes[2].is_earlier = true;
-  restart(2);
-  settle();
-  EXPECT_TRUE(show_key(0, kAsker, owner, topic));
-  subscribe(1, member);
-  join(2, {topic, "t"});
-  join(1, {"t"});
-  allow({member}, 1);
-  EXPECT_EQ(ask(), 0);
-  broadcast(0, topic);
-  settle();
-  const std::string all = broadcast(0, "t"), back = broadcast(2, "t");
-  pass(10'000);
-  settle();
-  EXPECT_EQ(times_heard(all), 2u);
-  EXPECT_EQ(times_heard(back), 2u);
-}
-
 TEST_P(PrivateTopic, IsNotPassedOn) {
   cut(0, 1);
   settle();  // over the third one they still meet

@@ -51,11 +51,13 @@ TEST(Impostor, WithTheStatusOfAnOlderReleaseIsRejectedUntilItRestarts) {
   old.say(kHello, old.hello(attacked.b, old.view()));
   ASSERT_TRUE(old.hear(kWelcome));
   old.say(kMessage, StatusOfARelease{.features = (1U << 22) - 1}.message(), "group0");
-  EXPECT_TRUE(attacked.is_refused(old, "version")) << attacked.a.log_text();
+  ASSERT_TRUE(old.wait_for_close());
+  EXPECT_TRUE(attacked.a.wait_for_log("b runs a release before 0.4.0"));
   Impostor again(attacked.files, "b", attacked.a.gateway->port());
   ASSERT_TRUE(again.hear(kHello));
   again.say(kHello, again.hello(attacked.b, again.view()));
   EXPECT_TRUE(again.wait_for_close());
+  EXPECT_EQ(attacked.a.gateway->stats().refused["version"], 2u);
 }
 
 TEST(Impostor, CannotReplayTheHelloOfAnotherSession) {
@@ -176,20 +178,6 @@ TEST(Impostor, MustProveWhatALaterHelloClaims) {
   peer.say(kMessage, revised, "/hello");
   ASSERT_TRUE(peer.wait_for_close());
   EXPECT_EQ(attacked.a.gateway->stats().refused["proof"], 1u);
-}
-
-TEST(Impostor, ThatIgnoresALaterHelloGetsANewSessionForAGroupThatItShares) {
-  Attacked attacked;
-  attacked.b.join("new");
-  Impostor older(attacked.files, "b", attacked.a.gateway->port());
-  older.say(kHello, older.hello(attacked.b, older.view()));
-  ASSERT_TRUE(older.hear(kWelcome));
-  attacked.a.join("new");
-  make_members({&attacked.a, &attacked.b});
-  ASSERT_TRUE(attacked.a.gateway->add_group(attacked.a.membership_of("new")));
-  EXPECT_TRUE(attacked.a.gateway->connected("new").empty());
-  ASSERT_TRUE(older.wait_for_close());
-  EXPECT_TRUE(attacked.a.wait_for_log("must reconnect to learn of a new group"));
 }
 
 }  // namespace

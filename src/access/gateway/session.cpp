@@ -93,7 +93,9 @@ void Session::on_frame(net::Frame frame) {
   }
   if (kind == kBye) {
     const BytesView text = BytesView(frame.body).first(std::min(frame.body.size(), kByeBytesMax));
-    const Cause cause = frame.head.size() > 1 ? cause_of(Refusal{frame.head[1]}) : Cause::unexplained_bye;
+    // Release 0.4.0 sends only the text.
+    Cause cause = as_text(text).contains(kOneKeyInTwoPlaces) ? Cause::duplicate_node_key : Cause::unexplained_bye;
+    if (frame.head.size() > 1) cause = cause_of(Refusal{frame.head[1]});
     return link_->close({Code::refused, fmt::format("closed by the peer: {}", as_text(text)), cause});
   }
   refuse({Refusal::broken, fmt::format("unexpected frame of kind {}", kind)});

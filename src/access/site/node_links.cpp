@@ -55,7 +55,7 @@ std::vector<port::Problem> NodeLinks::problems(port::Severity severity) const {
     if (auto link_error = dialer->link_error())
       found.push_back({port::ProblemKind::site_link, severity, std::move(*link_error),
                        "start the node if it is down; otherwise check that the chain ID, [site] settings and "
-                       "certificates match on both sides",
+                       "certificates match on both sides, and that their releases can work together",
                        dialer->address()});
   return found;
 }

@@ -17,12 +17,14 @@
 #include "admin/doctor/doctor.hpp"
 #include "admin/layout/local_access.hpp"
 #include "admin/layout/site_addresses.hpp"
+#include "admin/process/monitoring_client.hpp"
 #include "admin/process/node_client.hpp"
 #include "admin/process/node_problems.hpp"
 #include "admin/site/site_standby.hpp"
 #include "base/display/name_list.hpp"
 #include "net/address.hpp"
 #include "node/config/group_status.hpp"
+#include "protocol/release_window.hpp"
 #include "server/standby/stale_access.hpp"
 
 namespace hanse::admin {
@@ -187,8 +189,16 @@ static void look_at_commit(const node::NodeConfig& config, Findings& out) {
                    "restart the node to run this version"});
 }
 
+bool look_at_release(const std::string& build, Findings& out) {
+  const auto fit = check_peer_build("the process", build);
+  if (!fit)
+    out.push_back({true, "version", fit.error().text, "do not restart processes one at a time with this binary"});
+  return fit.has_value();
+}
+
 void look_at_version(const Patient& node, Findings& out) {
   if (!node.pid) return;
+  if (const auto status = query_process_status(node.config.rpc); status && !look_at_release(status->build, out)) return;
   // An access policy's `local` role applies only to the native port.
   if (!node.config.rpc.access_policy_file.empty() || !web3_port_allows_plain(node.config.rpc)) {
     look_at_commit(node.config, out);

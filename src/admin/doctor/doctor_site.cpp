@@ -43,7 +43,7 @@ Findings findings_in_site(const ProcessHealth& health, const Examined& owner) {
       out.push_back(
           {true, "certificate", usable.error().text, "restore the files in site/, or run `hanse site renew`"});
   }
-  if (!health.build.empty() && health.build != kVersion)
+  if (!health.build.empty() && health.build != kVersion && look_at_release(health.build, out))
     out.push_back({false, "version", fmt::format("running build {}, but this binary is {}", health.build, kVersion),
                    "hanse site upgrade " + site_of(process.folder)});
   if (process.role == Role::node || process.pid != 0) return out;

@@ -5,6 +5,8 @@
 #include <algorithm>
 #include <nlohmann/json.hpp>
 
+#include "admin/process/last_release_problems.hpp"
+
 namespace hanse::admin {
 namespace {
 
@@ -30,6 +32,8 @@ std::vector<NodeProblem> parse_problems(const std::string& page) {
     for (const Json& one : list_in(group, "problems"))
       out.push_back({text_in(group, "group"), text_in(one, "problem"), text_in(one, "severity"), text_in(one, "text"),
                      text_in(one, "fix"), text_in(one, "subject")});
+  for (NodeProblem& one : out)
+    if (one.subject.empty()) one.subject = subject_in_last_release(one.text);
   return out;
 }
 

@@ -190,8 +190,7 @@ Result<void> check_linked(const LocalProcess& service) {
     if (!place) continue;
     const std::string& address = config->nodes[*place];
     for (const NodeProblem& one : problems)
-      if (one.name == "site_link" && (one.subject == address || one.subject.empty()))
-        return fail(Code::unreachable, "{}", one.text);
+      if (one.name == "site_link" && one.subject == address) return fail(Code::unreachable, "{}", one.text);
   }
   return {};
 }

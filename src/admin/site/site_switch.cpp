@@ -9,6 +9,7 @@
 #include "admin/site/site_standby.hpp"
 #include "admin/site/standby_fitness.hpp"
 #include "base/display/name_list.hpp"
+#include "node/failover/problem_subjects.hpp"
 #include "node/stores/promotion.hpp"
 #include "os/poll_until.hpp"
 #include "server/backup/channels.hpp"
@@ -84,8 +85,9 @@ Result<void> check_could_start(const LocalProcess& process) {
   if (life == 0 && health.leads == true)
     return fail(Code::refused,
                 "nothing was changed because etcd has lost its data; see docs/operate/runbooks/sites.md#no-primary");
+  const bool is_on_tikv = config->storage == node::StorageEngine::tikv;
   for (const NodeProblem& one : health.problems)
-    if (one.name == "disk_failing" && config->storage == node::StorageEngine::tikv)
+    if (one.subject == failover::kEtcdLostData || (is_on_tikv && one.name == "disk_failing" && !one.group.empty()))
       return fail(Code::refused, "nothing was changed because {} reports a problem: {}", process.name, one.text);
   return {};
 }

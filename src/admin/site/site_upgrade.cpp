@@ -9,6 +9,7 @@
 #include "admin/site/standby_fitness.hpp"
 #include "base/display/name_list.hpp"
 #include "base/text_encoding.hpp"
+#include "protocol/release_window.hpp"
 
 namespace hanse::admin {
 namespace {
@@ -63,6 +64,9 @@ Result<void> upgrade_process(LocalProcess& process, const StartOptions& options,
 Result<std::vector<ProcessHealth>> upgrade_processes(const std::string& folder, const std::vector<std::string>& names,
                                                      const StartOptions& options, const Notify& notify) {
   const auto all = TRY(sites_in(folder));
+  for (const ProcessHealth& health : health_of(all))
+    if (const auto fit = check_peer_build(label_of(health.process), health.build); !fit && !health.build.empty())
+      return fail(fit.error(), "nothing was restarted: {}", fit.error().text);
   auto chosen = TRY(choose_for_upgrade(all, names));
   if (!options.program.empty())
     if (const auto fit = check_program(options.program); !fit)

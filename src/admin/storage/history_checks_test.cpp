@@ -7,6 +7,8 @@
 
 #include <filesystem>
 #include <fstream>
+#include <regex>
+#include <utility>
 
 #include "admin/access/test_access_chain.hpp"
 #include "admin/chain/new_chain.hpp"
@@ -15,6 +17,7 @@
 #include "base/temporary_folder.hpp"
 #include "codec/tars.hpp"
 #include "node/stores/closed_group.hpp"
+#include "os/files.hpp"
 #include "scheduling/ordering/effects.hpp"
 #include "storage/ledger/test_block.hpp"
 
@@ -29,6 +32,11 @@ class History : public testing::Test {
  protected:
   explicit History(std::size_t node_count = 2) {
     write_chain({.groups = {{"group0"}}, .node_count = node_count}, at("chain")).value();
+    for (int index = 0; std::cmp_less(index, node_count); ++index) {  // Test blocks have no state tries.
+      const std::string file = node_at(index) + "/groups/group0/genesis";
+      const std::string text = read_small_file(file).value();
+      std::ofstream(file) << std::regex_replace(text, std::regex("(state_trie|ethereum_header) = 1\n"), "");
+    }
     grow(0, 0);
   }
 

@@ -43,8 +43,6 @@ Result<Answer> chain_assemble(const AssembleRequest& options) {
     json.begin_object().key("organisation").text(node.organisation).key("node").text(node.node);
     json.key("address").text(node.address).end_object();
   }
-  if (assembly.chain.groups.front().config.features.has(Feature::execution_v2))
-    answer.text += "if any organisation runs a release that lacks the --execution option, add --execution v1 here\n";
   answer.text += fmt::format(
       "compare these fingerprints by phone; every organisation must see the same values:\n{}next, once all have "
       "confirmed: hanse chain start {}",

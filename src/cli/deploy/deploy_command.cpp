@@ -51,7 +51,9 @@ void add_deploy_risks(Command& verb, deploy::ApplyOptions& options) {
             {kOutageRisk,
              {Risk::version, "the upgrade skips a release, or goes to an older one"},
              {Risk::outside_window, "the upgrade runs outside the upgrade window"},
-             {Risk::overwrite, "a takeover replaces settings that the file lacks"}},
+             {Risk::overwrite, "settings, services or roles that the file lacks are removed"},
+             {Risk::data_loss, "a node leaves its database behind, or loses a standby that has newer blocks"},
+             {Risk::two_primaries, "a node leaves a standby that may still run"}},
             {{"lift", &options.lifted, "a revocation ends, as with lift:client:payments"},
              {"supersede", &options.superseded, "a revision from a lost copy of the directory is replaced"}});
 }

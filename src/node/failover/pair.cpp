@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
 #include "node/failover/pair_private.hpp"
+#include "node/failover/problem_subjects.hpp"
 
 namespace hanse::failover {
 namespace {
@@ -193,8 +194,8 @@ void Pair::Impl::add_etcd_problem(std::vector<port::Problem>& found) const {
           ? "failover is impossible; stop both processes and run `hanse site promote --accept double-vote` on this one"
           : fmt::format("{}; until then failover is impossible, and the primary stops if it loses its standby",
                         is_down ? "bring etcd back up" : "see docs/operate/runbooks/sites.md#etcd-errors");
-  found.push_back(
-      {port::ProblemKind::failover, port::Severity::error, etcd_error ? etcd_error->text : write_error, fix});
+  found.push_back({port::ProblemKind::failover, port::Severity::error, etcd_error ? etcd_error->text : write_error, fix,
+                   etcd_went_back ? kEtcdLostData : ""});
 }
 
 void Pair::Impl::publish() {

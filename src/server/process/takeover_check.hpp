@@ -22,7 +22,7 @@ void apply_takeover_settings(NodeConfig& settings);
 
 class TakeoverCheck {
  public:
-  // Unless it is forced, it reads the files at most once a second.
+  // Unless `checks_now` is set, it reads the files at most once a second.
   void update(const NodeConfig& settings, TimeMs steady_ms, bool checks_now);
   // Puts back each certificate and key that no longer form a pair, and keeps the damaged file as NAME.damaged. It does
   // not recreate a deleted file, or touch a link or a file outside the node's directory.

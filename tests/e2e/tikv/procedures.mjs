@@ -216,7 +216,7 @@ export async function removal(chain, cluster) {
   cpSync(folder, currentCopy, { recursive: true });
   for (const one of [copy, currentCopy, folder]) await chain.jsonLater('group', 'remove', one, 'trade', '--accept=outage');
   expectOutput(/may be in use/, 'storage', 'prune', copy, kPruneRisks, ...pruneTrade);
-  expectOutput(/trade: the .* \(through block 1\), which has blocks[^]*unseen-copy --accept data-loss/, 'storage', 'prune', folder, ...pruneTrade);
+  expectOutput(/trade: the .* \(through block 1\), which has blocks[^]*data-loss --accept unseen-copy/, 'storage', 'prune', folder, ...pruneTrade);
   const prune = async (...args) => (await chain.jsonLater('storage', 'prune', folder, ...args)).deleted.length;
   const counts = [await prune(), await prune(kPruneRisks, ...pruneTrade), await prune(...pruneTrade)];
   assert(counts.join() === '0,1,0', `pruning deleted ${counts} databases`);

@@ -32,7 +32,9 @@ const risks = computed(() => [
   ['outage', t('Accept an outage', '接受服务中断')],
   ['version', t('Accept skipping a release or downgrading', '接受跨版本升级或降级')],
   ['outside-window', t('Ignore the upgrade window', '忽略升级时间窗')],
-  ['overwrite', t('Let a takeover replace settings', '允许接管时替换配置')],
+  ['overwrite', t('Replace what was set up by hand', '替换手动完成的配置')],
+  ['data-loss', t('Accept leaving blocks behind', '接受丢弃区块')],
+  ['two-primaries', t('Accept that a standby may still run', '接受备用节点可能仍在运行')],
 ]);
 const steps = computed(() => review.value?.plan.steps ?? []);
 const figures = computed(() => {

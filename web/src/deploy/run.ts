@@ -21,14 +21,14 @@ export const appliedPlan = shallowRef(stored<Plan | undefined>('deploy-plan', un
 
 let timer: ReturnType<typeof setTimeout> | undefined;
 
-function accept(latest: Run | undefined): void {
+function showRun(latest: Run | undefined): void {
   if (latest && latest.id >= (run.value?.id ?? 0)) run.value = latest;
   clearTimeout(timer);
   if (isSignedIn.value) timer = setTimeout(pollRun, run.value?.running ? RUNNING_POLL_MS : IDLE_POLL_MS);
 }
 
 async function pollRun(): Promise<void> {
-  accept(await call<Run>('run').catch(() => undefined));
+  showRun(await call<Run>('run').catch(() => undefined));
 }
 
 export function followRun(): Promise<void> {
@@ -40,5 +40,5 @@ export async function startRun({ goal, accept, revision, plan }: Review): Promis
   const started = await call<Run>('apply', { goal, accept, revision, plan: plan.digest });
   appliedPlan.value = plan;
   localStorage.setItem('deploy-plan', JSON.stringify(plan));
-  accept(started);
+  showRun(started);
 }

@@ -61,7 +61,8 @@ void guard_group(const Context& context, const Process& node, const std::string&
     const auto& groups = context.state_of(node).groups;
     refuse(context, step,
            fmt::format("the quorum of {} cannot be checked: {}", group,
-                       groups.contains(group) ? groups.at(group).error : "no node responds"));
+                       groups.contains(group) ? groups.at(group).error : "no node responds"),
+           Risk::outage);
     return;
   }
   // Nodes that are not ready may still vote. They are relied on only for the restart of a node that is not ready
@@ -74,7 +75,7 @@ void guard_group(const Context& context, const Process& node, const std::string&
   const std::size_t before = spare_sealers(*view->state, available);
   available.erase(id);
   if (const auto reason = stall_reason(*view->state, available))
-    refuse(context, step, fmt::format("{} would lose its quorum: {}", group, *reason));
+    refuse(context, step, fmt::format("{} would lose its quorum: {}", group, *reason), Risk::outage);
   else
     step.details.push_back(fmt::format("{} keeps its quorum; its fault tolerance goes from {} to {} during this step",
                                        group, before, spare_sealers(*view->state, available)));
@@ -101,7 +102,7 @@ void guard_interruption(const Context& context, const Process& process, Step& st
   if (process.kind != Kind::node) return;
   for (const ChannelVerdict& verdict : assess_channels(context, process))
     if (verdict.is_safe) step.details.push_back(verdict.text);
-    else refuse(context, step, verdict.text);
+    else refuse(context, step, verdict.text, Risk::outage);
 }
 
 void guard_peer_rules(const Context& context, const Process& node, Step& step) {
@@ -122,7 +123,8 @@ void guard_peer_rules(const Context& context, const Process& node, Step& step) {
     if (const auto reason = stall_reason(*view->state, accepted))
       refuse(context, step,
              fmt::format("p2p.allow, p2p.deny or a revocation would cut {} off from the quorum of {}: {}", node.name,
-                         group.id, *reason));
+                         group.id, *reason),
+             Risk::outage);
   }
 }
 

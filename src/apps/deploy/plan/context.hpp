@@ -54,7 +54,7 @@ void share_file(const Context& context, const std::string& name, std::string tex
 void block_process(const std::string& process, std::string error, Plan& plan);
 
 // Refuses the step, or notes the reason in its details if the operator has accepted the risk.
-void refuse(const Context& context, Step& step, const std::string& reason, Risk risk = Risk::outage);
+void refuse(const Context& context, Step& step, const std::string& reason, Risk risk);
 
 // Returns true if the process's config.ini on its host lists the group.
 bool lists_group(const ProcessState& state, const std::string& group);

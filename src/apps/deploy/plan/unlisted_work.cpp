@@ -108,14 +108,16 @@ void guard_unlisted_work(const Context& context, const Process& node, Step& step
   if (uses_tikv(before) != uses_tikv(after) || (uses_tikv(before) && before["tikv.keyspace"] != after["tikv.keyspace"]))
     refuse(context, step,
            fmt::format("{} would leave its database behind; set storage.engine and tikv.keyspace as in its config.ini",
-                       node.name));
+                       node.name),
+           Risk::data_loss);
   for (const char* key : {"site.rpc_port", "site.gateway_port", "site.executor_port"})
     if (!before[key].empty() && after[key].empty() && !state.record.digests.contains(kSiteCaFile))
-      refuse(context, step, fmt::format("{} would lose the services that were added by hand at {}", node.name, key));
+      refuse(context, step, fmt::format("{} would lose the services that were added by hand at {}", node.name, key),
+             Risk::overwrite);
   if (node.has_peer() || !state.record.digests.contains(tls_certificate(kPeer).file)) return;
   for (const auto& [name, channel] : state.channels)
     if (channel.has_peer)
-      refuse(context, step, fmt::format("{} would stop being a peer of channel {}", node.name, name));
+      refuse(context, step, fmt::format("{} would stop being a peer of channel {}", node.name, name), Risk::overwrite);
 }
 
 }  // namespace hanse::deploy

@@ -7,6 +7,7 @@
 #include <algorithm>
 #include <atomic>
 
+#include "admin/process/last_release_problems.hpp"
 #include "apps/deploy/check/check_messages.hpp"
 #include "base/utc_time.hpp"
 #include "protocol/release_window.hpp"
@@ -95,6 +96,9 @@ Result<Observations> Fleet::observe(bool verifies_releases) {
     observed.has_agent = true;
     if (state) observed.state = std::move(*state);
     else observed.error = state.error().text;
+    for (auto& [name, process] : observed.state.processes)  // The agent of release 0.4.0 reports no rejection.
+      for (const std::string& problem : process.problems)
+        if (admin::subject_in_last_release(problem) == port::kRejectedFiles) process.rejection = problem;
   });
   return hosts;
 }

@@ -48,7 +48,7 @@ if [ ! -d "$release" ]; then
 fi
 if [ -n "$link" ]; then
   [ -s "$release/capabilities" ] ||
-    { echo "this release has no deployment agent; set [deployment] agent to a newer tarball" >&2; exit 1; }
+    { echo "this release has no deployment agent; use release 0.4.0 or later" >&2; exit 1; }
   ln -sfn "releases/$id" "$install/$link"
 fi
 sync "$install" "$install/releases"

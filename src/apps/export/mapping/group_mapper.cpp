@@ -284,7 +284,7 @@ class GroupMapper final : public Mapper {
 };
 
 // An export that exists without one of these tables gets it only on request. A backfill would pause the export and
-// might need archived blocks, and an older release could no longer resume it.
+// might need archived blocks.
 MappingOptions without_unrequested_tables(MappingOptions options, std::span<const Cursor> cursors) {
   for (const FixedTable table : {kCoinTransfers, kTokens, kNonstandardTransfers}) {
     const std::string name(kFixedTableNames[table]);

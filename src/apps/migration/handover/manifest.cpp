@@ -30,7 +30,9 @@ Result<void> check_planned_genesis(const Genesis& planned) {
   if (planned.config.suite != Suite::standard) return refuse("uses SM cryptography", "--sm");
   if (features.has(Feature::native_rules)) return refuse("uses native rules", "--native");
   if (!features.has(Feature::state_trie) || !features.has(Feature::ethereum_header))
-    return refuse("lacks the feature state_trie or ethereum_header", "--state-root write-set, using this release");
+    return fail(Code::bad_config,
+                "group {} lacks the feature state_trie or ethereum_header; create the new chain again",
+                planned.config.group_id);
   if (!planned.balances.empty())
     return refuse("funds accounts in [alloc], but all balances must come from the old chain", "--fund-test-accounts");
   return {};

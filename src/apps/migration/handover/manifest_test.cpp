@@ -71,7 +71,7 @@ TEST(Manifest, RejectsAnUnsuitableGroupAndNamesTheOption) {
   const std::pair<void (*)(Genesis&), const char*> cases[] = {
       {[](Genesis& genesis) { genesis.config.suite = Suite::sm; }, "--sm"},
       {[](Genesis& genesis) { genesis.config.features.set(Feature::native_rules); }, "--native"},
-      {[](Genesis& genesis) { genesis.config.features = Features::newest(); }, "--state-root"},
+      {[](Genesis& genesis) { genesis.config.features = Features::newest(); }, "state_trie"},
       {[](Genesis& genesis) { genesis.balances[test_address(1)] = 1; }, "--fund-test-accounts"},
   };
   for (const auto& [change, option] : cases) {

@@ -88,8 +88,8 @@ void check_quorum(const HealthInputs& facts, const Voters& voters, std::vector<P
   if (facts.core.peers.empty() && others > 0)
     out.push_back({ProblemKind::no_peers, voters.weight < voters.quorum ? Severity::not_ready : Severity::warning,
                    "no other member is connected",
-                   "check [p2p] peers, the network and the certificates; the log lists rejected connections. Run "
-                   "`hanse group list` on the peers to check that they run this group"});
+                   "check [p2p] peers, the network, the certificates and the peers' releases; the log lists rejected "
+                   "connections. Run `hanse group list` on the peers to check that they run this group"});
   if (voters.weight >= voters.quorum) return;
   std::string text =
       fmt::format("no quorum: only {} of {} sealers are voting", voters.count, facts.config.sealers.size());

@@ -138,7 +138,7 @@ class MemberPlanner {
     const auto reason =
         admin::standstill(change.next, node_ids_of(available_nodes(context_, group_, state_)), voting_of(state_));
     if (reason && step.obstacle.empty())
-      refuse(context_, step, fmt::format("{} would lose its quorum: {}", group_, *reason));
+      refuse(context_, step, fmt::format("{} would lose its quorum: {}", group_, *reason), Risk::outage);
   }
 
   const Context& context_;

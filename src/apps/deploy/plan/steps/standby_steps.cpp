@@ -72,7 +72,8 @@ void guard_primary(const Context& context, const Process& member, Step& step, Pl
   const ProcessState& state = context.state_of(member);
   if (other == nullptr || !state.is_primary || !context.state_of(*other).is_running) return;
   if (find_start(plan, other->name) != nullptr) hold_back(&step, other->name + " must restart first");
-  else if (!state.is_in_sync) refuse(context, step, other->name + " is not in sync, so it could not take over");
+  else if (!state.is_in_sync)
+    refuse(context, step, other->name + " is not in sync, so it could not take over", Risk::outage);
   else step.details.push_back(other->name + " takes over");
 }
 
@@ -83,11 +84,12 @@ void guard_pair_settings(const Context& context, const Process& member, Step& st
   if (!after[kFailoverPortKey].empty()) {
     if (!is_same_pair(before, after))
       refuse(context, step,
-             member.name + " would move to another standby or etcd; delete the [standby] section and apply first");
+             member.name + " would move to another standby or etcd; delete the [standby] section and apply first",
+             Risk::two_primaries);
     return;
   }
   if (!state.record.ports.contains(kFailoverPortKey)) {
-    refuse(context, step, member.name + " would lose the standby that was added by hand");
+    refuse(context, step, member.name + " would lose the standby that was added by hand", Risk::two_primaries);
     return;
   }
   step.install.leaves_pair = state.is_primary;
@@ -95,7 +97,7 @@ void guard_pair_settings(const Context& context, const Process& member, Step& st
   const std::string reason =
       member.name + " can leave its pair only while it is the primary and its standby is stopped";
   if (!state.is_running) {
-    refuse(context, step, reason);
+    refuse(context, step, reason, Risk::two_primaries);
     return;
   }
   // Forcing this could leave two processes that vote with one key.
@@ -112,7 +114,8 @@ void plan_standby_stop(const Context& context, Step& stop, Plan& plan) {
   stop.details.push_back(fmt::format("its directory keeps a copy of the keys of {}; delete it afterwards", node->name));
   const ProcessState& of_node = context.state_of(*node);
   if (!of_node.is_primary && !(of_node.stands_by && of_node.is_in_sync))
-    refuse(context, stop, node->name + " is neither the primary nor in sync; restore the section and apply first");
+    refuse(context, stop, node->name + " is neither the primary nor in sync; restore the section and apply first",
+           Risk::data_loss);
   for (const Process& process : context.deployment.processes)
     if (Step* step = find_start(plan, process.name);
         step != nullptr && process.node == node->name && (step->action == Action::restart || &process == node))

@@ -1,0 +1,10 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+// Values of port::Problem::subject for the problems of a pair.
+#pragma once
+
+namespace hanse::failover {
+
+inline constexpr const char* kEtcdLostData = "etcd_lost_data";
+
+}  // namespace hanse::failover
