@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
 // This build refuses the processes of a release before the last one: as members, as services and as a standby.
-import { execFileSync } from 'node:child_process';
+import { spawnSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { accept, assert, hanse, rpc, until } from '../e2e/harness/chain.mjs';
@@ -10,9 +10,6 @@ import { Pair } from '../e2e/harness/site/pair.mjs';
 import { kLastRelease } from './program.mjs';
 
 const kRefusal = new RegExp(`^.* runs a release before ${kLastRelease},.*Upgrade every process to ${kLastRelease} first.*$`, 'gm');
-
-/** @param {string} program @param {string} directory */
-const start = (program, directory) => execFileSync(program, ['chain', 'start', directory], { stdio: 'pipe' });
 
 /** Waits for the refusals of `count` different peers. @param {string} directory @param {number} count */
 async function expectRefusals(directory, count) {
@@ -48,7 +45,8 @@ async function refuseSite(chain) {
   for (const name of ['standby0', 'rpc0', 'gateway0', '.']) chain.run('chain', 'stop', join(site.node, name));
   chain.startNode(0, hanse);
   await until('node0 is the primary', 30_000, () => site.primary() === 'node0');
-  for (const name of ['rpc0', 'gateway0', 'standby0']) start(chain.program, join(site.node, name));
+  // These commands fail, but leave their processes running.
+  for (const name of ['rpc0', 'gateway0', 'standby0']) spawnSync(chain.program, ['chain', 'start', join(site.node, name)]);
   await expectRefusals(site.node, 3);
   assert(site.processes().every(one => one.name === 'node0' || !one.ready), 'a refused process is ready');
 }
