@@ -10,7 +10,7 @@ import { deepStrictEqual as same } from 'node:assert';
 import { execFile, execFileSync, spawn } from 'node:child_process';
 import { createDecipheriv, createHmac, randomBytes, scryptSync } from 'node:crypto';
 import { once } from 'node:events';
-import { cpSync, existsSync, mkdirSync, mkdtempSync, readFileSync, readdirSync, renameSync, rmSync, statSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdirSync, mkdtempSync, readFileSync, readdirSync, renameSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 const { accept, accounts, assert, hanse, option, rpc, setKey, sleep, until } = await import('./harness/chain.mjs');

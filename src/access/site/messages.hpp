@@ -22,10 +22,10 @@ inline constexpr std::uint16_t kLinkVersion = 1, kOldestLinkVersion = 1;
 struct Hello {
   std::uint16_t version = kLinkVersion, oldest_version = kOldestLinkVersion;  // that the sender speaks
   std::string build = kVersion, chain_id;
-  std::vector<port::GroupName> groups;  // of a node
-  amop::Identity amop;                  // of a node
+  std::vector<port::GroupName> groups;                // of a node
+  amop::Identity amop;                                // of a node
   bool follows_groups = true, handles_access = true;  // Only release 0.4.0 reads these.
-  Bytes progress = {};                  // of a service: the last Progress that it received for this node
+  Bytes progress = {};                                // of a service: the last Progress that it received for this node
   static void fields(auto& self, auto&& field) {
     field(1, self.version), field(2, self.oldest_version), field(3, self.build), field(4, self.chain_id);
     field(5, self.groups), field(6, self.amop), field(7, self.follows_groups);

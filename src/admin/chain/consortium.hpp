@@ -60,7 +60,7 @@ Result<JoinedChain> join_chain(const std::string& folder, const std::string& fil
 
 struct OrganisationTrustRequest {
   std::string folder;
-  std::string who;     // the request file of one of its nodes; distrust also accepts the organisation's name
+  std::string who;  // the request file of one of its nodes; distrust also accepts the organisation's name
   Risks accepted = {};
 };
 struct TrustedOrganisation {

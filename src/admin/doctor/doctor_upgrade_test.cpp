@@ -4,6 +4,7 @@
 
 #include "admin/access/test_access_chain.hpp"
 #include "os/files.hpp"
+#include "protocol/genesis.hpp"
 
 namespace hanse::admin {
 namespace {

@@ -32,7 +32,7 @@ struct TrustRequest {
   std::string name;              // the CA to distrust: its name, or at least 8 digits of its fingerprint
   std::vector<std::string> who;  // the nodes, clients or certificate files to revoke
   AuthorityOptions authority;
-  bool sm = false;     // the new CA also issues TLCP certificates
+  bool sm = false;  // the new CA also issues TLCP certificates
   Risks accepted = {};
 };
 

@@ -41,7 +41,8 @@ Result<std::vector<Payment>> read_payments(sqlite::Statement& statement) {
 }  // namespace
 
 Result<std::unique_ptr<Store>> Store::open(const std::string& path, const Hash& network) {
-  const FileDescriptor lock = TRY(path.empty() ? Result<FileDescriptor>() : prepare_directory(path));
+  FileDescriptor lock;
+  if (!path.empty()) lock = TRY(prepare_directory(path));
   const auto make_error = [path](int status, std::string_view message) {
     const bool is_damaged = status == SQLITE_CORRUPT || status == SQLITE_NOTADB;
     return fail(is_damaged ? Code::corrupt : Code::io, "cannot use the outbox {}: {}", path, message);

@@ -14,7 +14,6 @@ constexpr std::size_t kContactsMax = 1000, kOthersMax = 200, kAddressBytesMax = 
 constexpr auto kPeerMessage = static_cast<HeaderType>(100);  // Fabric does not use this type.
 constexpr TimeMs kForgetAfterMs = 600'000;
 
-
 }  // namespace
 
 void PeerDiscovery::set_config(ConfigPtr config) {

@@ -95,7 +95,7 @@ GroupFolder group_in(const std::string& id, const std::string& folder);
 // that the directory can be moved.
 std::string to_text(NodeConfig config);
 
-rpc::RpcConfig served_rpc(const NodeConfig& config);              // Returns the RPC server's effective settings.
+rpc::RpcConfig served_rpc(const NodeConfig& config);  // Returns the RPC server's effective settings.
 
 // The keys that are set or have a default, under names such as "[rpc] plain".
 using ConfigValues = std::map<std::string, std::string>;

@@ -14,8 +14,8 @@ struct StoreMark {
   std::uint64_t id = 0;    // Chosen once at random; 0 if the database was never in a pair.
   std::uint64_t term = 0;  // The term of the last primary that wrote to the database.
   State state = State::own;
-  std::uint64_t pair = 0;    // That primary's PairRow::pair.
-  bool is_founders = false;  // Which process chose `id`. The ID is invalid in the other process's directory.
+  std::uint64_t pair = 0;        // That primary's PairRow::pair.
+  bool is_founders = false;      // Which process chose `id`. The ID is invalid in the other process's directory.
   std::uint64_t generation = 0;  // See Lineage.
   std::vector<Timeline> timelines = {};
   std::optional<Testimony> objection = {};  // Why the process was last found to be stale.

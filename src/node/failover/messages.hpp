@@ -32,10 +32,10 @@ struct Holdings {
   }
 };
 
-struct Follow : CopyMessage {             // from the standby
-  std::uint64_t primary = 0;              // The PairRow::life that the standby read from etcd.
-  std::string identity;                   // The storage format, groups and node keys. Both sides must match.
-  bool keeps_tries = false;               // The standby can write its own checkpoints.
+struct Follow : CopyMessage {  // from the standby
+  std::uint64_t primary = 0;   // The PairRow::life that the standby read from etcd.
+  std::string identity;        // The storage format, groups and node keys. Both sides must match.
+  bool keeps_tries = false;    // The standby can write its own checkpoints.
   Holdings holdings = {};
   static void fields(auto& self, auto&& field) {
     field(1, self.copy), field(2, self.primary), field(3, self.identity);

@@ -73,7 +73,7 @@ class Pair {
   std::unique_ptr<kv::KvStore> store(const std::string& group);  // Requires the primary role.
   // Returns the tries that the process kept as a standby, or null. Call it once, when the group's ledger is opened.
   std::unique_ptr<ledger::TrieRows> take_tries(const std::string& group);
-  bool has_warm_standby() const;   // True if a standby is in sync and keeps its own tries.
+  bool has_warm_standby() const;  // True if a standby is in sync and keeps its own tries.
   // These two require the primary role and PairConfig::attachments, and must be called from one thread at a time. If
   // they change the set of databases, the standby must reconnect. Errors: those of Attachments::open.
   Result<std::unique_ptr<kv::KvStore>> attach(const std::string& name);

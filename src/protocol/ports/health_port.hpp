@@ -58,7 +58,7 @@ enum class Severity : std::uint8_t {
 struct Problem {
   ProblemKind kind = ProblemKind::halted;
   Severity severity = Severity::warning;
-  std::string text, fix;  // a sentence each
+  std::string text, fix;     // a sentence each
   std::string subject = {};  // Tells problems of one kind apart: the address of a site link, or kRejectedFiles.
   static void fields(auto& self, auto&& field) {
     field(1, self.kind), field(2, self.severity), field(3, self.text), field(4, self.fix);

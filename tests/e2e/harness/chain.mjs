@@ -112,7 +112,7 @@ export class Chain {
     if (form === 'max') args = [...args, ...Object.entries(await chain.servers()).flatMap(([name, { address }]) => [`--${name}`, address])];
     chain.run('chain', 'new', chain.dir, '--nodes', String(nodes), ...(funded ? ['--fund-test-accounts'] : []),
       ...Object.entries(chain.ports).flatMap(([name, port]) => [`--${name}-port`, String(port)]), ...args);
-    for (const name of readdirSync(chain.dir, { recursive: true }).filter(path => withoutFeatures.length > 0 && path.endsWith('/genesis'))) {
+    for (const name of readdirSync(chain.dir, { recursive: true, encoding: 'utf8' }).filter(path => withoutFeatures.length > 0 && path.endsWith('/genesis'))) {
       const file = join(chain.dir, name);
       writeFileSync(file, readFileSync(file, 'utf8').replace(new RegExp(`^(${withoutFeatures.join('|')}) = 1\n`, 'gm'), ''));
     }

@@ -52,7 +52,7 @@ struct ReleaseInfo {
   std::string version;
   int protocol = 0;
   std::set<int> store_formats;
-  bool is_damaged = false;      // Set only if ObserveRequest::verifies_releases is.
+  bool is_damaged = false;  // Set only if ObserveRequest::verifies_releases is.
 };
 
 // How a node's data is encrypted. Its paths are on the node's host.
@@ -280,7 +280,6 @@ struct CallRequest {
 std::string response_line(const Result<std::string>& json);
 // Reverses response_line(). Returns nothing for any other line.
 std::optional<Result<std::string>> parse_response(std::string_view line);
-
 
 // Returns the name of a release's directory on a host, given the SHA-256 of its archive.
 inline std::string release_id_of(const std::string& sha256) { return sha256.substr(0, 16); }

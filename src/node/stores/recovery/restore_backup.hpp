@@ -18,10 +18,10 @@ namespace hanse::node {
 using CheckHistory = std::function<Result<BlockNumber>(const GroupFolder&, const GroupConfig& known, bool is_silent)>;
 
 struct RestoreOptions {
-  std::string group = {};     // empty: all groups and channels
+  std::string group = {};  // empty: all groups and channels
   Risks accepted = {};
   OnProgress on_progress = {};
-  std::string tikv_prefix = {};     // Chooses among several ledgers in TiKV when a journal is rebuilt.
+  std::string tikv_prefix = {};  // Chooses among several ledgers in TiKV when a journal is rebuilt.
   CheckHistory check_history = {};
 };
 
