@@ -5,6 +5,7 @@
 #include "base/hex.hpp"
 #include "codec/abi.hpp"
 #include "codec/tars.hpp"
+#include "protocol/payment_id.hpp"
 #include "protocol/rotation.hpp"
 #include "protocol/settings.hpp"
 #include "protocol/system_contracts.hpp"
@@ -225,7 +226,13 @@ void Clients::send_rivals(Client& client) {
     if (!row) return;
     nonce = *row ? tars::decode<state::Account>(**row).value().nonce : 0;
   }
-  for (std::uint64_t amount = 1; amount <= 2; ++amount) submit(client, sign(client, transfer_of(client, nonce, amount)));
+  // Every other time, they are one payment that a forgetful client has signed twice.
+  const bool shares_id = client.sent_count % 2 == 0;
+  for (std::uint64_t amount = 1; amount <= 2; ++amount) {
+    Transaction tx = transfer_of(client, shares_id ? nonce + amount - 1 : nonce, amount);
+    if (shares_id) add_payment_tag({U256(client.sent_count / 4).to_be()}, tx);
+    submit(client, sign(client, tx));
+  }
 }
 
 void Clients::send_invalid(Client& client) {
@@ -357,6 +364,8 @@ Transaction Clients::next_transaction(Client& client) {
     const auto amount = prng.chance(1, 10) ? ~0ull : prng.below(100);
     tx.input = token_transfer(addresses_[prng.below(addresses_.size())], amount);
   }
+  if (client.sent_count % 3 == 2)  // Every fourth of these has expired.
+    add_payment_tag({U256(client.sent_count).to_be(), client.sent_count % 4 == 3 ? 1U : 0U}, tx);
   return tx;
 }
 

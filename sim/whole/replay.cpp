@@ -5,6 +5,8 @@
 #include "base/hex.hpp"
 #include "codec/tars.hpp"
 #include "computing/executor/execute_block.hpp"
+#include "protocol/payment_id.hpp"
+#include "protocol/status.hpp"
 #include "protocol/transactions/identity.hpp"
 #include "scheduling/ordering/commit.hpp"
 #include "storage/commitment/reference_trie.hpp"
@@ -51,6 +53,7 @@ void Replay::run(const ledger::LedgerView& chain, BlockNumber number) {
   rotation_.begin_block(config, number, proposal->head.time_ms);
   for (std::size_t i = 0; i < executed->run.size(); ++i) {
     check_once(decoded[executed->run[i]], executed->receipts[i]);
+    check_payment(decoded[executed->run[i]], executed->receipts[i]);
     rotation_.ran(decoded[executed->run[i]], executed->receipts[i]);
     committee_.ran(decoded[executed->run[i]], executed->receipts[i]);
   }
@@ -101,6 +104,20 @@ void Replay::check_certificate(const Certificate& certificate) {
       signed_by += config.sealers[one.node].weight;
   if (signed_by < (consensus_of(config) == ConsensusKind::raft ? all / 2 + 1 : all - (all - 1) / 3))
     violations_.add("certificate", "block {} is certified by {} of {}", certificate.number, signed_by, all);
+}
+
+void Replay::check_payment(const Transaction& tx, const Receipt& receipt) {
+  const auto tag = payment_tag_of(tx).value_or(std::nullopt);
+  if (!tag) return;
+  const auto [first, is_new] = payments_.try_emplace({tx.sender, tag->key}, tx.hash);
+  probes_.hit(Probe::duplicate_payment, !is_new);
+  const bool names_first = receipt.status == number_of(TransactionStatus::duplicate_payment) && receipt.logs.empty() &&
+                           receipt.message.ends_with(to_hex(first->second));
+  const bool is_late =
+      is_new && tag->deadline_s == 1 && receipt.status != number_of(TransactionStatus::payment_expired);
+  if (is_new == names_first || is_late)
+    violations_.add("exactly once", "payment {} has status {} in block {}", to_hex(tx.hash).substr(0, 8),
+                    receipt.status, receipt.block_number);
 }
 
 void Replay::check_once(const Transaction& tx, const Receipt& receipt) {

@@ -25,6 +25,7 @@ class Replay {
   void look_at_change(const GroupConfig& before, const GroupConfig& after);
   void check_root(const BlockHeader& header);
   void check_certificate(const Certificate& certificate);
+  void check_payment(const Transaction& tx, const Receipt& receipt);
   void check_once(const Transaction& tx, const Receipt& receipt);
 
   CommitteeWatch& committee_;
@@ -35,6 +36,7 @@ class Replay {
   std::unique_ptr<ledger::Ledger> ledger_;
   std::shared_ptr<const ledger::LedgerView> view_;
   std::set<Hash> identities_;
+  std::map<std::pair<Address, Hash>, Hash> payments_;  // the first transaction of each sender and ID
   std::set<std::pair<Address, std::uint64_t>> nonces_;
   std::map<std::string, BlockNumber> native_nonces_;
 };

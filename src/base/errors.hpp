@@ -66,6 +66,8 @@ enum class Code : std::int32_t {
   replaced = 10105,  // by another transaction with the same sender and nonce
   gas_price_too_high = 10106,
   intrinsic_gas_too_low = 10107,
+  duplicate_payment = 10108,  // another transaction has used its payment ID
+  not_current = 10109,        // the node cannot confirm that it has the group's latest block
 };
 
 }  // namespace hanse

@@ -17,6 +17,7 @@
 #include "cli/parser/command_errors.hpp"
 #include "cli/parser/risks.hpp"
 #include "cli/shell/address_options.hpp"
+#include "client/requests/unseen_payment.hpp"
 #include "codec/json_writer.hpp"
 
 namespace hanse::cli {
@@ -218,11 +219,15 @@ int Commands::run(int argc, const char* const* argv) {
   if (!answer) {
     report("error", answer.error(), format);
     print(stderr, command_accepting(answer.error().risks, typed));
+    client::confirm_outcomes_shown();
     return kFailed;
   }
   const bool is_terminal = ::isatty(STDOUT_FILENO) == 1;
   print(stdout, format == Format::json ? answer->json : add_checksums(command.path, typed, answer->text, is_terminal));
-  if (std::ferror(stdout) == 0 || errno == EPIPE) return answer->exit_code;
+  if (std::ferror(stdout) == 0 || errno == EPIPE) {
+    client::confirm_outcomes_shown();
+    return answer->exit_code;
+  }
   print(stderr,
         fmt::format("error: the command completed, but its output could not be written: {}", std::strerror(errno)));
   return kFailed;

@@ -37,6 +37,7 @@ enum class Feature : std::uint8_t {
   timed_governance = 21,       // proposals and emergency freezes expire by block time (docs/reference/permissions.md)
   adjustable_limits = 22,      // the code size limit and the declared gas limit are settings (protocol/limits.hpp)
   fisco2_rules = 23,           // the transactions and contracts of FISCO BCOS 2.x (docs/develop/fisco-bcos-2.md)
+  payment_ids = 24,            // at most one transaction runs per sender and payment ID (protocol/payment_id.hpp)
 };
 
 struct NamedFeature {
@@ -69,6 +70,7 @@ constexpr NamedFeature kFeatures[] = {
     {Feature::timed_governance, "timed_governance"},
     {Feature::adjustable_limits, "adjustable_limits", true},
     {Feature::fisco2_rules, "fisco2_rules", true},
+    {Feature::payment_ids, "payment_ids"},
 };
 
 struct Features {

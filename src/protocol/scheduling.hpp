@@ -36,6 +36,7 @@ struct TxSummary {
   std::optional<Hash> hash_key = {};    // with a version 2 identity: Transaction::hash, which is used up like a nonce
   std::uint64_t call_key = 0;           // web3: a hash of the recipient, value and input
   bool is_cancellation = false;         // web3: it sends nothing, to its own sender
+  std::uint64_t payment_key = 0;        // web3: the start of its payment ID's hash, or 0
 };
 
 // Gossiped with a web3 transaction, so that all pools choose the same one among equal offers for a nonce.

@@ -9,6 +9,7 @@
 #include "base/hex.hpp"
 #include "base/parse_int.hpp"
 #include "protocol/limits.hpp"
+#include "protocol/payment_id.hpp"
 #include "protocol/rotation.hpp"
 #include "protocol/transactions/identity.hpp"
 
@@ -152,6 +153,7 @@ constexpr NamedFeature kSwitches[] = {{Feature::state_trie, "feature_state_trie"
                                       {Feature::confidential_payments, "feature_confidential_payments"},
                                       {Feature::timed_governance, "feature_timed_governance"},
                                       {Feature::adjustable_limits, "feature_adjustable_limits"},
+                                      {Feature::payment_ids, kPaymentIdsKey},
                                       {Feature::tx_identity_v2, kIdentityV2Key}};
 constexpr std::string_view kVersionAtFirst = "3.16.4";  // whose clients and contracts this ledger serves
 
@@ -330,6 +332,8 @@ Result<void> change_setting(GroupConfig& config, std::string_view key, std::stri
   if (value.size() > kShown) return fail(Code::refused, "The value for {} is too long.", key);
   // Identities depend on the block at which this feature was first enabled.
   if (key == kIdentityV2Key && before.has(Feature::tx_identity_v2)) return {};
+  if (key == kPaymentIdsKey && !before.has(Feature::execution_v2))
+    return fail(Code::refused, "must set {} first", "feature_execution_v2");
   TRY(apply(config, key, value));
   if (key == kRotationFlag && !config.rotation) switch_rotation_on(config, enabled_at);
   if (switched) config.features.set(switched->feature);

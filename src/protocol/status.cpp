@@ -30,6 +30,8 @@ constexpr std::pair<std::int32_t, std::string_view> kNames[] = {
     {33, "WASMArgumentOutOfRange"},
     {34, "WASMUnreachableInstruction"},
     {35, "WASMTrap"},
+    {64, "DuplicatePayment"},
+    {65, "PaymentExpired"},
     {10000, "NonceCheckFail"},
     {10001, "BlockLimitCheckFail"},
     {10002, "TxPoolIsFull"},
@@ -54,6 +56,7 @@ constexpr std::pair<std::int32_t, std::string_view> kNames[] = {
     {10105, "Replaced"},
     {10106, "GasPriceTooHigh"},
     {10107, "IntrinsicGasTooLow"},
+    {10108, "DuplicatePayment"},
 };
 
 }  // namespace

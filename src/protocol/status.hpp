@@ -12,7 +12,7 @@
 namespace hanse {
 
 enum class TransactionStatus : std::int32_t {
-  none = 0,                          // success
+  none = 0,  // success
   unknown = 1,
   out_of_gas_limit = 2,
   not_enough_cash = 7,
@@ -35,6 +35,8 @@ enum class TransactionStatus : std::int32_t {
   wasm_argument_out_of_range = 33,
   wasm_unreachable_instruction = 34,
   wasm_trap = 35,
+  duplicate_payment = 64,  // These two are Hanse's own; see payment_id.hpp.
+  payment_expired = 65,
 };
 
 constexpr std::int32_t number_of(TransactionStatus status) { return static_cast<std::int32_t>(status); }

@@ -17,6 +17,11 @@ std::unexpected<Error> failure_of(sqlite3* database, const MakeError& make_error
 void CloseHandle::operator()(sqlite3* database) const { sqlite3_close(database); }
 void CloseHandle::operator()(sqlite3_stmt* statement) const { sqlite3_finalize(statement); }
 
+bool use_rollback_journal(sqlite3* database) {
+  constexpr char kSettings[] = "PRAGMA synchronous = EXTRA; PRAGMA journal_mode = DELETE";
+  return sqlite3_exec(database, kSettings, nullptr, nullptr, nullptr) == SQLITE_OK;
+}
+
 Result<Statement> Statement::prepare(sqlite3* database, std::string_view sql, const MakeError& make_error) {
   sqlite3_stmt* prepared = nullptr;
   if (sqlite3_prepare_v2(database, sql.data(), static_cast<int>(sql.size()), &prepared, nullptr) != SQLITE_OK)

@@ -23,6 +23,11 @@ struct CloseHandle {
 };
 using DatabaseHandle = std::unique_ptr<sqlite3, CloseHandle>;
 
+// For a file with several writers, whose commits must be durable. With a write-ahead log, SQLite before 3.51.3 can lose
+// a commit that races with a checkpoint, and all writers must be on one host (https://sqlite.org/wal.html). Returns
+// false if the file keeps its log, because another connection has it open.
+bool use_rollback_journal(sqlite3* database);
+
 class Statement {
  public:
   // `database` and `make_error` must outlive the statement.

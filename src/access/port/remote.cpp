@@ -16,7 +16,7 @@ constexpr std::string_view kNodeRequests[] = {
     "CallContract",      "EstimateGas",      "GetAccount",       "GetStorage",      "GetLogs",          "GetGroupInfo",
     "GetStatus",         "TraceTransaction", "TraceBlock",       "TraceCall",       "CreateAccessList", "WaitBlocks",
     "WaitTransactions",  "GetPool",          "Simulate",         "GetPendingBlock", "GetUsage",         "GetProof",
-    "GetStorageValues",  "GetRetention",     "GetContractPaths", "ReadExport"};
+    "GetStorageValues",  "GetRetention",     "GetContractPaths", "ReadExport",      "GetPayment"};
 static_assert(std::size(kNodeRequests) == std::tuple_size_v<NodePort>);
 
 // Added to the number of a request that uses fields which the nodes of some releases would skip. Those nodes reject

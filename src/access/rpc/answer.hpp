@@ -18,6 +18,7 @@ enum RpcCode : int {
   kMethodNotFound = -32601,
   kInvalidParams = -32602,
   kInternalError = -32603,
+  kNotCurrent = -32002,  // "Resource unavailable" in EIP-1474
   kAccessDenied = 4100,  // "Unauthorized" in EIP-1193, which clients do not retry
   kBusy = -32000,        // a server error of its own: all clients take it for one that may be tried again
 };

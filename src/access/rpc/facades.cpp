@@ -177,7 +177,7 @@ NativeFacade native_facade(const RpcConfig& config, const std::vector<GroupEndpo
   for (const GroupEndpoint& group : groups) directory->add(group);
   // FISCO BCOS uses Ethereum's code for a limit to mean that a group does not exist.
   const auto table = served(fisco::methods(), "native", static_cast<int>(Code::rate_limited), config, metrics);
-  const JsonRpc jsonrpc({.notifications = false},
+  const JsonRpc jsonrpc({config.batch_count_max, config.batch_reply_bytes_max, false},
                         [table, directory](std::string_view method, Params& params, Reply reply) {
                           table->dispatch(*directory->snapshot(), method, params, std::move(reply));
                         });

@@ -106,21 +106,27 @@ class Batch {
   Batch(std::size_t count, std::size_t bytes_max, BodyReply reply)
       : answers_(count), left_(count), bytes_max_(bytes_max), reply_(std::move(reply)) {}
 
+  std::size_t size() const { return answers_.size(); }
+
+  // Replaces a large result with an error once the batch is too large.
+  void limit(Outcome& outcome) {
+    constexpr std::size_t kAlwaysKeptBytes = 2'048;
+    const std::size_t size = outcome ? outcome->size() : outcome.error().data.size();
+    if (size > kAlwaysKeptBytes && bytes_.fetch_add(size) + size > bytes_max_)
+      outcome = refuse(-32003, fmt::format("the batch response exceeds {} bytes; send smaller batches", bytes_max_));
+  }
+
   void answer(std::size_t place, std::string text) {
-    if (bytes_.fetch_add(text.size()) + text.size() <= bytes_max_) answers_[place] = std::move(text);
-    else too_large_ = true;
+    answers_[place] = std::move(text);
     if (left_.fetch_sub(1) == 1) finish();
   }
 
  private:
   void finish() {
-    if (too_large_) {
-      return reply_(envelope(
-          "null",
-          refuse(-32003, fmt::format("the batch response exceeds {} bytes; send smaller batches", bytes_max_))));
-    }
     std::string all;
-    all.reserve(bytes_ + answers_.size() + 2);
+    std::size_t size = 2;
+    for (const std::string& answer : answers_) size += answer.size() + 1;
+    all.reserve(size);
     for (const std::string& answer : answers_) {
       if (answer.empty()) continue;             // a notification
       all += all.empty() ? '[' : ',';
@@ -133,24 +139,32 @@ class Batch {
   std::vector<std::string> answers_;            // each written by one reply, read after the last
   std::atomic<std::size_t> left_;
   std::atomic<std::size_t> bytes_ = 0;
-  std::atomic<bool> too_large_ = false;
   const std::size_t bytes_max_;
   BodyReply reply_;
 };
 
+// Repeating such a request would not give the same result, so a batch never drops its response.
+bool takes_effect(std::string_view method) {
+  return method.starts_with("eth_send") || method.starts_with("send") || method.ends_with("FilterChanges");
+}
+
+// `batch` is null for a single request. Otherwise `reply` keeps it alive.
 void answer_request(const JsonRpcRules& rules, const Dispatch& dispatch, const element& value, std::size_t bytes,
-                    bool in_batch, const std::shared_ptr<auth::Client>& client, BodyReply reply) {
+                    Batch* batch, const std::shared_ptr<auth::Client>& client, BodyReply reply) {
   Request request = read_request(value);
   if (!request.wrong.empty() && client) client->charge_rejected(bytes);
   if (!request.wrong.empty())
     return reply(envelope(request.id.empty() ? "null" : request.id, refuse(kInvalidRequest, "invalid request: " + request.wrong)));
   const bool silent = request.id.empty() && rules.notifications;
   if (request.id.empty()) request.id = "0";
-  Params params(request.has_params ? &request.params : nullptr, bytes, in_batch);
+  Params params(request.has_params ? &request.params : nullptr, bytes, batch != nullptr && batch->size() > 1);
   params.set_client(client);
-  dispatch(request.method, params, [silent, id = std::move(request.id), reply = std::move(reply)](Outcome outcome) mutable {
-    reply(silent ? std::string() : envelope(id, outcome));
-  });
+  Batch* const limited = takes_effect(request.method) ? nullptr : batch;
+  dispatch(request.method, params,
+           [silent, limited, id = std::move(request.id), reply = std::move(reply)](Outcome outcome) mutable {
+             if (limited != nullptr) limited->limit(outcome);
+             reply(silent ? std::string() : envelope(id, outcome));
+           });
 }
 
 }  // namespace
@@ -161,9 +175,13 @@ void JsonRpc::handle(std::string_view body, BodyReply reply, const std::shared_p
   if (!parsed.ok()) return reply(envelope("null", refuse(kParseError, "parse error: " + parsed.why())));
   simdjson::dom::array list;
   if (parsed.root().get(list) != simdjson::SUCCESS)
-    return answer_request(rules_, dispatch_, parsed.root(), body.size(), false, client, std::move(reply));
+    return answer_request(rules_, dispatch_, parsed.root(), body.size(), nullptr, client, std::move(reply));
 
   const std::size_t count = list.size();
+  if (rules_.batch_count_max == 0) {
+    if (client) client->charge_rejected(body.size());
+    return reply(envelope("null", refuse(kInvalidRequest, "invalid request: this API does not accept batches")));
+  }
   if (count == 0 || count > rules_.batch_count_max) {
     if (client) client->charge_rejected(body.size());
     return reply(envelope(
@@ -175,7 +193,7 @@ void JsonRpc::handle(std::string_view body, BodyReply reply, const std::shared_p
   const auto batch = std::make_shared<Batch>(count, rules_.batch_reply_bytes_max, std::move(reply));
   std::size_t place = 0;
   for (const element item : list) {
-    answer_request(rules_, dispatch_, item, body.size() / count, count > 1, client,
+    answer_request(rules_, dispatch_, item, body.size() / count, batch.get(), client,
                    [batch, place](std::string text) { batch->answer(place, std::move(text)); });
     ++place;
   }

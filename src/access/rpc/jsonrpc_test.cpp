@@ -68,14 +68,27 @@ TEST(JsonRpc, BoundsABatch) {
   Asked asked;
   EXPECT_EQ(code_of(asked.web3(std::string("[]"))), kInvalidRequest);
   EXPECT_EQ(code_of(asked.web3(std::string("[1,2,3,4,5]"))), kInvalidRequest);
-  asked.config.batch_reply_bytes_max = 60;
-  const std::string one = R"({"jsonrpc":"2.0","id":2,"method":"eth_chainId"})";
-  EXPECT_EQ(code_of(asked.web3("[" + one + "," + one + "]")), -32003);
 }
 
-TEST(JsonRpc, TheNativePortTakesNoBatchAndNeedsNoId) {
+TEST(JsonRpc, ALargeBatchKeepsTheResultsOfRequestsThatTookEffect) {
+  const JsonRpc rpc({.batch_count_max = 4, .batch_reply_bytes_max = 5'000},
+                    [](std::string_view method, Params&, Reply reply) {
+                      reply('"' + std::string(method == "eth_chainId" ? 4 : 4'000, 'x') + '"');
+                    });
+  Json batch = Json::array();
+  for (const char* method : {"eth_call", "eth_call", "eth_sendRawTransactionSync", "eth_chainId"})
+    batch.push_back({{"jsonrpc", "2.0"}, {"id", batch.size()}, {"method", method}});
+  Json responses;
+  rpc.handle(batch.dump(), [&](const std::string& body) { responses = Json::parse(body); });
+  ASSERT_EQ(responses.size(), 4u);
+  EXPECT_EQ(responses[1]["error"]["code"], -32003);
+  for (const std::size_t kept : {0, 2, 3}) EXPECT_TRUE(responses[kept].contains("result")) << kept;
+}
+
+TEST(JsonRpc, TheNativePortTakesBatchesAndNeedsNoId) {
   Asked asked;
-  EXPECT_EQ(code_of(asked.native(std::string("[1]"))), kInvalidRequest);
+  EXPECT_EQ(asked.native(R"([{"jsonrpc":"2.0","id":7,"method":"getBlockNumber","params":["group0",""]}])"),
+            R"([{"jsonrpc":"2.0","id":7,"result":1}])");
   EXPECT_EQ(asked.native(R"({"jsonrpc":"2.0","method":"getBlockNumber","params":["group0",""]})"), R"({"jsonrpc":"2.0","id":0,"result":1})");
 }
 

@@ -28,7 +28,7 @@ struct RpcConfig {
   net::Plain plain = net::Plain::loopback;  // who may come to the native port without TLS
   std::string client_version = std::string("hanse/") + kVersion;
   std::size_t body_bytes_max = 10'240'000;
-  std::size_t batch_count_max = 1'000;  // web3: requests in one batch
+  std::size_t batch_count_max = 1'000;  // requests in one batch
   std::size_t batch_reply_bytes_max = 25'000'000;
   bool javascript_tracers = false;              // web3: whether debug_trace… runs programs of its clients
   std::uint32_t receipt_timeout_ms = 60'000;    // native sendTransaction: how long it waits for the decided receipt

@@ -133,6 +133,7 @@ class TestNode {
       values.insert(values.end(), account.slots.begin(), account.slots.end());
     reply(std::move(values));
   }
+  void handle(const port::GetPayment&, ReplyTo<port::GetPayment> reply) { reply(port::GetPayment::Reply()); }
   void handle(port::ReadExport request, ReplyTo<port::ReadExport> reply) { reply(std::move(request.query)); }
   void handle(port::GetRetention, ReplyTo<port::GetRetention> reply) {
     reply(port::GetRetention::Reply{head_number, block_.hash});

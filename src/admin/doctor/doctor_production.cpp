@@ -15,6 +15,7 @@
 #include "base/display/name_list.hpp"
 #include "base/hex.hpp"
 #include "base/utc_time.hpp"
+#include "client/requests/built_in_calls.hpp"
 #include "client/requests/test_accounts.hpp"
 #include "node/config/certificates.hpp"
 #include "node/config/paths.hpp"
@@ -22,6 +23,7 @@
 #include "node/stores/recovery/backup_series.hpp"
 #include "os/files.hpp"
 #include "protocol/genesis.hpp"
+#include "protocol/payment_id.hpp"
 
 namespace hanse::admin {
 namespace {
@@ -206,9 +208,13 @@ Result<void> check_console_role(const Installation& site, Shortfalls& out) {
   return {};
 }
 
-Result<void> check_nonces(const Installation& site, Shortfalls& out) {
-  if (!site.node->config.limits.pool.has_strict_nonces)
-    out.emplace_back("two Ethereum payments that collide on a nonce can both appear to succeed");
+Result<void> check_payment_ids(const Installation& site, Shortfalls& out) {
+  for (const node::GroupFolder& group : kept_groups(*site.node)) {
+    if (has_payment_ids(TRY(Genesis::load(group.genesis_file)).config.features)) continue;
+    const auto connection = TRY(client::connect_native(TRY(url_of_running_node(*site.node)), group.id));
+    if (TRY(client::ask_setting(*connection, kPaymentIdsKey)) != "1")
+      out.push_back(group.id + ": the ledger does not record payment IDs, so a lost or restored outbox can pay twice");
+  }
   return {};
 }
 
@@ -264,7 +270,7 @@ constexpr ProductionCheck kProductionChecks[] = {
     {"audit", check_audit, "run `hanse client init`, and leave [audit] when_failing at reject"},
     {"monitoring", check_monitoring, "set [rpc] console_port and monitoring_clients", false},
     {"backups", check_backups, "set [backup] directory, and let the node finish a backup"},
-    {"nonces", check_nonces, "set [limits] strict_nonces to yes"},
+    {"payments", check_payment_ids, "run `hanse proposal new DIR setting feature_payment_ids 1`"},
 };
 
 Result<Installation> load_installation(const std::string& folder, TimeMs now_ms) {

@@ -7,6 +7,8 @@
 #include "base/utc_time.hpp"
 #include "node/stores/encrypted_node.hpp"
 #include "node/stores/recovery/backup_series.hpp"
+#include "os/files.hpp"
+#include "protocol/genesis.hpp"
 #include "testing/source_dir.hpp"
 
 namespace hanse::admin {
@@ -96,11 +98,14 @@ TEST(DoctorProduction, NeedsASecondCaAndLastingCertificates) {
   EXPECT_PRED_FORMAT2(IsSubstring, "less than 90 more days", production_verdict(node, "certificates", 3570));
 }
 
-TEST(DoctorProduction, AsksForStrictNonces) {
+TEST(DoctorProduction, AGroupFoundedWithoutPaymentIdsMustShowThatItHasThem) {
   const TestAccessChain chain;
-  EXPECT_PRED_FORMAT2(IsSubstring, "collide on a nonce", production_verdict(chain.at("node0"), "nonces"));
-  edit_node0(chain, {{"limits", "strict_nonces", "yes"}});
-  EXPECT_EQ(production_verdict(chain.at("node0"), "nonces"), "passed");
+  EXPECT_EQ(production_verdict(chain.at("node0"), "payments"), "passed");
+  const std::string file = chain.at("node0/groups/group0/genesis");
+  Genesis genesis = Genesis::load(file).value();
+  genesis.config.features.bits &= ~(std::uint64_t{1} << std::to_underlying(Feature::payment_ids));
+  ASSERT_TRUE(write_small_file(file, genesis.to_text(), kPublicMode));
+  EXPECT_PRED_FORMAT2(IsSubstring, "cannot check", production_verdict(chain.at("node0"), "payments"));
 }
 
 TEST(DoctorProduction, EncryptionMustCoverThePrivateKeys) {

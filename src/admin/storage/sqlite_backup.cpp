@@ -34,9 +34,9 @@ Result<bool> write_database_image(const Result<std::string>& image, const std::s
   return image.has_value();
 }
 
-// SQLite would apply the write-ahead log of a lost database to the restored one.
+// SQLite would apply the journal or write-ahead log of a lost database to the restored one.
 Result<void> set_aside_sqlite_log(const std::string& database, const Notify& notify) {
-  for (const std::string& path : {database + "-wal", database + "-shm"}) {
+  for (const std::string& path : {database + "-journal", database + "-wal", database + "-shm"}) {
     if (!node::path_exists(path)) continue;
     const std::string aside = fmt::format("{}.before-{}", path, wall_clock_ms());
     TRY(publish_path(path, aside));

@@ -12,9 +12,13 @@ namespace {
 void add_subject_options(Command& app, client::ProofRequest& options) {
   Option* account =
       app.add_option("--account", options.account, "prove this account's balance, nonce and code, or its absence");
-  app.add_option("--slot", options.slots, "also prove this storage slot of the account; repeatable")
+  Option* slot = app.add_option("--slot", options.slots, "also prove this storage slot of the account; repeatable")
+                     ->needs(account)
+                     ->allow_extra_args(false);
+  app.add_option("--payment-id", options.payment_id, "instead prove whether the account has used this payment ID")
       ->needs(account)
-      ->allow_extra_args(false);
+      ->excludes(slot)
+      ->check([](const std::string& id) { return id.empty() ? "must not be empty" : ""; });
   Option* table =
       app.add_option("--table", options.table, "prove a row of this table, or its absence")->excludes(account);
   Option* key = app.add_option("--key", options.key, "row key")->needs(table);
@@ -53,7 +57,7 @@ void add_proof(Commands& commands) {
   Command& noun = commands.noun("proof", "create and verify proofs that can be checked without a node");
   const auto options = std::make_shared<client::ProofRequest>();
   Command& make = commands.add(
-      noun, "make", "fetch a proof of a block (the default), account, table row, transaction or receipt",
+      noun, "make", "fetch a proof of a block (the default), account, payment, table row, transaction or receipt",
       "hanse proof make paid.json --receipt 0x88df…\n  hanse proof make balance.json --account 0xf39F… --block 120",
       [=](Format) { return render_proof(client::make_proof_file(*options), options->file); });
   make.add_option("FILE", options->file, "proof file to create")->required();
@@ -68,6 +72,12 @@ void add_proof(Commands& commands) {
   Option* genesis = check.add_option("--genesis", options->genesis_file, "a trusted copy of the group's genesis file");
   check.add_option("--fingerprint", options->fingerprint, "40-digit genesis fingerprint to use instead of --genesis")
       ->excludes(genesis);
+  Option* payer = check.add_option("--account", options->account, "the account of --payment-id");
+  Option* payment =
+      check.add_option("--payment-id", options->payment_id, "fail unless the proof is about this payment ID")
+          ->needs(payer)
+          ->check([](const std::string& id) { return id.empty() ? "must not be empty" : ""; });
+  payer->needs(payment);
 }
 
 }  // namespace hanse::cli

@@ -84,6 +84,8 @@ void add_signer(Commands& commands) {
       ->excludes("--to")
       ->excludes("--value-max");
   allowing.add_flag("--reads", options->may_read, "pass the caller's read requests on to the node");
+  allowing.add_flag("--allow-missing-ids", options->may_omit_ids,
+                    "accept payments with neither an ID nor a nonce, which are made again if a library retries");
 }
 
 }  // namespace hanse::cli

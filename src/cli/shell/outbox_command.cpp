@@ -6,6 +6,7 @@
 #include "cli/client/rpc_options.hpp"
 #include "cli/shell/commands.hpp"
 #include "client/requests/sending.hpp"
+#include "client/requests/unseen_payment.hpp"
 #include "codec/json_writer.hpp"
 
 namespace hanse::cli {
@@ -49,9 +50,11 @@ Result<Answer> list_pending(const OutboxOptions& options) {
 
 Result<Answer> finish_or_cancel(const OutboxOptions& options, bool cancels) {
   outbox::Outbox box = TRY(open_own_outbox(options.profile));
-  if (cancels) TRY(box.cancel(options.id));
-  const Payment payment = TRY(client::finish_payment(box, options.id));
-  const bool is_as_requested = (payment.state == State::succeeded) != cancels;
+  const std::string id = TRY(parse_payment_id(options.id));
+  if (cancels) TRY(box.cancel(id));
+  const Payment payment = TRY(client::finish_payment(box, id));
+  if (is_final(payment.state)) client::UnseenPayment::settle_id(box.store().path() + ".unseen", id);
+  const bool is_as_requested = is_final(payment.state) && (payment.state == State::succeeded) != cancels;
   return Answer{describe_payment(payment), to_json(payment), is_as_requested ? kDone : kFailed};
 }
 
@@ -60,7 +63,7 @@ Result<Answer> finish_or_cancel(const OutboxOptions& options, bool cancels) {
 void add_id_option(Command& command, std::string& id) {
   command.add_option("--id", id, "payment ID: repeating the command with this ID never sends a second transaction")
       ->check([](const std::string& value) {
-        const auto valid = outbox::check_id(value);
+        const auto valid = parse_payment_id(value);
         return valid ? "" : valid.error().text;
       });
 }

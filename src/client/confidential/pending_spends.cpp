@@ -7,7 +7,6 @@
 #include "base/hex.hpp"
 #include "base/parse_int.hpp"
 #include "base/split.hpp"
-#include "base/utc_time.hpp"
 #include "client/requests/sending.hpp"
 #include "client/shell/named_files.hpp"
 #include "codec/tars.hpp"
@@ -63,7 +62,7 @@ Result<void> migrate_note_file(const std::string& path, const Hash& domain, outb
       return fail(Code::corrupt, "{} is damaged; check whether your last payment was executed, then delete the file",
                   path);
     const PendingSpend spend{*counter, *remainder, fields[2], domain, {}, false, true};
-    TRY(store.add_note("note-" + fields[1], tars::encode(spend), wall_clock_ms()));
+    TRY(store.add_note("note-" + fields[1], tars::encode(spend)));
   }
   if (std::error_code ignored; store.is_durable()) std::filesystem::remove(path, ignored);
   return {};
@@ -83,7 +82,9 @@ Result<std::vector<PendingSpend>> PendingSpends::load() {
   for (const outbox::Payment& payment : TRY(outbox_.store().find_with_notes())) {
     auto spend = TRY(tars::decode<PendingSpend>(payment.note));
     spend.id = payment.id;
-    if (!spend.is_migrated) spend.state = payment.state;
+    // A node may still have a transaction that another has rejected.
+    spend.is_rejected = payment.state == outbox::State::not_sent && payment.transaction;
+    if (!spend.is_migrated && !spend.is_rejected) spend.state = payment.state;
     if (spend.domain == domain_) spends.push_back(std::move(spend));
   }
   return spends;
@@ -91,13 +92,14 @@ Result<std::vector<PendingSpend>> PendingSpends::load() {
 
 Result<void> PendingSpends::remove_if(const std::function<bool(const PendingSpend&)>& is_done) {
   for (const PendingSpend& spend : TRY(load()))
-    if (is_done(spend)) TRY(outbox_.store().remove_note(spend.id, wall_clock_ms()));
+    if (is_done(spend)) TRY(outbox_.store().remove_note(spend.id));
   return {};
 }
 
 Result<void> PendingSpends::settle() {
   for (const PendingSpend& spend : TRY(load())) {
     if (spend.is_migrated || spend.state != outbox::State::pending) continue;
+    if (spend.has_users_id && spend.is_rejected) continue;
     if (!spend.has_users_id) TRY(outbox_.cancel(spend.id));
     const auto settled = client::finish_payment(outbox_, spend.id);
     if (!settled)
@@ -106,6 +108,9 @@ Result<void> PendingSpends::settle() {
   return {};
 }
 
-Result<bool> PendingSpends::has_payment(const std::string& id) { return TRY(outbox_.store().find(id)).has_value(); }
+Result<bool> PendingSpends::has_payment(const std::string& id) {
+  const auto payment = TRY(outbox_.store().find(TRY(parse_payment_id(id))));
+  return payment && (payment->state != outbox::State::not_sent || payment->transaction);
+}
 
 }  // namespace hanse::wallet

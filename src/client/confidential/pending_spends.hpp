@@ -26,6 +26,7 @@ struct PendingSpend {
   // These come from the outbox, and are not part of the note.
   std::string id = {};
   outbox::State state = outbox::State::pending;
+  bool is_rejected = false;  // It was signed, but is not in the queue.
 
   static void fields(auto& self, auto&& field) {
     field(1, self.counter), field(2, self.remainder), field(3, self.description), field(4, self.domain);

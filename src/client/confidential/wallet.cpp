@@ -13,7 +13,7 @@ namespace {
 
 using confidential::Reader;
 
-// After these errors, the outbox has the payment, and says that it has failed.
+// After these errors, the outbox has the payment, and says that it has reverted or was not sent.
 bool is_final_failure(const Error& error) {
   return error.code == Code::execution_reverted || error.code == Code::execution_failed ||
          error.code == Code::insufficient_funds;
@@ -136,7 +136,8 @@ Result<client::Outcome> Wallet::merge(std::uint64_t counter, std::span<const Sto
   return outcome;
 }
 
-Result<void> Wallet::pay(const Payment& payment, const Report& report) {
+Result<void> Wallet::pay(Payment payment, const Report& report) {
+  if (!payment.id.empty()) payment.id = TRY(parse_payment_id(payment.id));
   TRY(check_reference(payment.reference));
   if (payment.operation != Operation::withdraw) TRY(token_.read_key(payment.to));
   TRY(lock_notes());
@@ -191,7 +192,7 @@ Result<client::Outcome> Wallet::spend(const Payment& payment, std::uint64_t coun
     auto outcome = submit(payment, counter, buckets, payload);
     if (!outcome && !is_final_failure(outcome.error())) return outcome;
     TRY(confirm_outcome(outcome.has_value(), payment.id));
-    if (outcome || !payment.id.empty()) return outcome;  // An ID's failure is final.
+    if (outcome || !payment.id.empty()) return outcome;
     const Auditor current = TRY(token_.read_auditor());
     if (current.epoch <= auditor.epoch) return outcome;
     notify_("the auditor's key has changed; proving again");

@@ -49,7 +49,7 @@ class Wallet {
   // Seals and merges buckets if necessary, and then pays. The payment stays pending until `report` has shown its
   // outcome to the user. Errors: insufficient_funds, refused (an interrupted payment needs acknowledging), and those of
   // Token::send(), whose text says whether the payment can still be executed.
-  Result<void> pay(const Payment& payment, const Report& report);
+  Result<void> pay(Payment payment, const Report& report);
   // Merges all readable buckets into one for the current key and epoch.
   // Returns the last transaction, or nothing if there is no bucket.
   Result<std::optional<client::Outcome>> refresh(bool acknowledges_interruption);

@@ -33,7 +33,8 @@ struct Status {
   BlockNumber head = 0;
   std::uint64_t nonce = 0, pending_nonce = 0;  // Ethereum: the account's, before and after the node's pool
   std::uint64_t chain_id = 0;                  // Ethereum: a vote can change it.
-  U256 gas_price;                              // Ethereum
+  U256 gas_price, balance;                     // Ethereum
+  bool has_ids = false;                        // The ledger records payment IDs.
 };
 
 struct Receipt {
@@ -43,14 +44,11 @@ struct Receipt {
   BlockNumber block_number = 0;
   std::optional<Address> contract;
   std::string json;
+  Failure failure = {};
 };
 
-enum class Verdict : std::uint8_t {
-  accepted,
-  unknown,   // The node may have the transaction, or may have had it.
-  deferred,  // The node has not accepted it, but may later.
-  rejected,  // The node has not accepted it, and will not.
-};
+// One node's opinion, which never ends a payment.
+enum class Verdict : std::uint8_t { accepted, unknown, rejected };
 
 struct Delivery {
   Verdict verdict = Verdict::unknown;
@@ -64,14 +62,20 @@ struct Estimate {
   std::uint64_t gas = 0;  // Ethereum: what the call needs. FISCO BCOS: what the group allows.
 };
 
+// The final payment as the ledger records it, or nothing if the ID is unused.
+using Lookup = Result<std::optional<Payment>>;
+
 class Node {
  public:
   virtual ~Node() = default;
   virtual const Network& network() const = 0;
   virtual Result<ChainIdentity> identify() = 0;
+  // Errors: not_current, if the node may lack the group's latest block.
   virtual Result<Status> status(const Address& account) = 0;
+  // Errors: not_current, and not_supported if the ledger does not record IDs.
+  virtual std::vector<Lookup> look_up(const Address& account, std::span<const std::string> ids) = 0;
   virtual Result<std::uint64_t> nonce_at(const Address& account, BlockNumber number) = 0;
-  virtual std::vector<Estimate> estimate(const Address& account, std::span<const Call> calls) = 0;
+  virtual std::vector<Estimate> estimate(std::span<const Transaction> calls) = 0;
   virtual std::vector<Delivery> send(std::span<const Bytes> transactions) = 0;
   // Returns the receipts that it finds. A missing one proves nothing. A request for a single pooled transaction may
   // wait a moment for its block.

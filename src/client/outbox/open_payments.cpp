@@ -3,135 +3,84 @@
 #include "client/outbox/open_payments.hpp"
 
 #include <algorithm>
+#include <map>
 
 namespace hanse::outbox {
 namespace {
 
-constexpr TimeMs kResendMs = 500;
-constexpr TimeMs kAbandonedMs = 3'000;  // A process that waits for a payment resends it more often than this.
-constexpr TimeMs kGapMs = 1'000;        // A younger gap may only be an old status.
-constexpr BlockNumber kLifetime = 500, kSearchStep = 100;
-constexpr std::uint64_t kCancellationGas = 21'000;
-
-bool is_web3(const Round& round) { return round.network.kind == TransactionKind::web3; }
-
-// Returns how many transactions may be on their way. A pool holds 1,000 Ethereum transactions per sender.
-std::size_t window_of(const Round& round) { return is_web3(round) ? 1'000 : 64; }
-
-// A clock that was set back must not stop the outbox.
-bool has_passed(TimeMs duration_ms, TimeMs since_ms, const Round& round) {
-  return round.now_ms < since_ms || round.now_ms - since_ms >= duration_ms;
-}
+constexpr BlockNumber kSearchStep = 100;
+constexpr std::size_t kWindow = 1'000;  // A pool holds this many Ethereum transactions per sender.
 
 bool is_own(const Round& round, const Payment& payment) {
-  return payment.state == State::pending && (!round.only_id || payment.id == round.only_id || is_gap_filler(payment));
+  return payment.state == State::pending && (!round.only_id || payment.id == round.only_id);
 }
 
 // Returns true if the status suggests that no transaction of the slot can be executed any more.
 bool is_over(const Round& round, const Slot& slot) {
-  return is_web3(round) ? slot.nonce < round.status.nonce : slot.last_block <= round.status.head;
+  return round.is_web3() ? slot.nonce < round.status.nonce : slot.last_block <= round.status.head;
 }
 
-void finish(Payment& payment, State state) {
+Slot* slot_without_id(Payment& payment) { return payment.slot && !payment.slot->has_id ? &*payment.slot : nullptr; }
+const Slot* slot_without_id(const Payment& payment) {
+  return payment.slot && !payment.slot->has_id ? &*payment.slot : nullptr;
+}
+
+bool has_attempt(const Payment& payment, const Hash& hash) {
+  return payment.slot && std::ranges::count(payment.slot->attempts, hash, &Attempt::hash) > 0;
+}
+
+void leave_queue(Payment& payment, State state, std::optional<Failure> failure) {
   payment.state = state;
-  payment.call = {.to = payment.call.to, .value = payment.call.value};
+  payment.failure = std::move(failure);
+  const bool keeps_call = state == State::not_sent && (payment.has_own_digest || !payment.note.empty());
+  if (!keeps_call) payment.call = {.to = payment.call.to, .value = payment.call.value};
+  payment.limits.reset();
+  if (state != State::not_sent) payment.slot.reset();
+}
+
+// Unless the slot has the ID, the caller must know that none of its calls has been or will be executed.
+void release_slot(Payment& payment) {
+  if (slot_without_id(payment) != nullptr) payment.transaction.reset();
   payment.slot.reset();
   payment.limits.reset();
-  if (state == State::succeeded || state == State::reverted) payment.failure.reset();
 }
 
-// The caller must know that no transaction of the slot has been or will be executed, except a cancellation.
-void release_slot(Payment& payment) {
-  payment.slot.reset();
-  payment.transaction.reset();
-  if (payment.is_cancelling) finish(payment, payment.failure ? State::rejected : State::cancelled);
+U256 cost_of(const Round& round, const Payment& payment) {
+  U256 cost = round.status.gas_price;
+  const bool fits = multiply_by(cost, payment.limits.value_or(Limits()).gas) && add_to(cost, payment.call.value);
+  return fits ? cost : payment.call.value;
 }
 
-void start_cancelling(Payment& payment) {
-  payment.is_cancelling = true;
-  if (!is_exposed(payment)) release_slot(payment);
-}
-
-// The FISCO BCOS API tells neither a balance nor the allowed range of block limits, so lower limits are tried in turn.
-std::optional<Limits> lower_limits(const Round& round, const Call& call, Limits limits, Code rejection) {
-  if (rejection == Code::block_limit_failed && limits.lifetime > 1) {
-    limits.lifetime = std::max<BlockNumber>(limits.lifetime / 4, 1);
-    return limits;
-  }
-  if (rejection != Code::insufficient_funds && rejection != Code::gas_limit_too_high) return std::nullopt;
-  const std::uint64_t gas_min = is_web3(round) ? limits.estimate : intrinsic_gas({.to = call.to, .input = call.input});
-  if (!is_web3(round) && limits.gas == limits.estimate) limits.gas = 0;  // This means all that the sender can pay.
-  else if (limits.gas == 0) limits.gas = limits.estimate / 2;
-  else if (limits.gas > gas_min) limits.gas = std::max(limits.gas / 2, gas_min);
-  else return std::nullopt;
-  return limits;
-}
-
-std::optional<Failure> check_terms(const Round& round, const Call& call) {
-  if (is_web3(round) && call.chain_id.value_or(round.network.chain_id) != round.network.chain_id)
+std::optional<Failure> check_terms(const Round& round, const Payment& payment) {
+  const Call& call = payment.call;
+  if (call.deadline_s != 0 && (!round.status.has_ids || slot_without_id(payment) != nullptr))
+    return Failure{Code::not_supported, fmt::format("a deadline needs {}", kPaymentIdsKey)};
+  if (!round.is_web3()) return std::nullopt;
+  if (call.chain_id.value_or(round.network.chain_id) != round.network.chain_id)
     return Failure{Code::wrong_chain_id, fmt::format("invalid chain id: the chain has {}", round.network.chain_id)};
   if (call.fee_max && *call.fee_max < round.status.gas_price)
     return Failure{Code::underpriced, "transaction underpriced: the group's gas price is higher"};
+  if (call.nonce && *call.nonce < round.status.nonce)
+    return Failure{Code::nonce_used, fmt::format("nonce too low: the next nonce is {}", round.status.pending_nonce)};
+  if (call.nonce && payment.slot && payment.slot->nonce != call.nonce)
+    return Failure{Code::nonce_used, fmt::format("this ID is already signed with nonce {}", payment.slot->nonce)};
+  if (call.value > round.status.balance)
+    return Failure{Code::insufficient_funds, fmt::format("insufficient funds for gas * price + value: have {} want {}",
+                                                         round.status.balance.to_decimal(), call.value.to_decimal())};
   return std::nullopt;
 }
 
-Transaction empty_transaction(const Round& round) {
-  Transaction tx{.kind = round.network.kind, .type = 1, .sender = round.account};
-  tx.chain_text = round.network.chain_text;
-  tx.group_text = round.network.group_text;
-  if (!is_web3(round)) return tx;
-  tx.type = 2;
-  tx.chain_id = round.network.chain_id;
-  tx.gas_price = round.status.gas_price;
-  tx.max_priority_fee = round.status.gas_price;
-  return tx;
-}
-
-Draft draft_call(const Round& round, const Payment& payment, const Limits& limits, std::uint64_t nonce) {
-  Transaction tx = empty_transaction(round);
-  tx.nonce = nonce;
-  tx.to = payment.call.to;
-  tx.value = payment.call.value;
-  tx.input = payment.call.input;
-  tx.abi = payment.call.abi;
-  tx.path = payment.call.path;
-  tx.gas_limit = limits.gas;
-  if (!is_web3(round)) tx.block_limit = round.status.head + limits.lifetime;
-  return {payment.id, payment.caller, false, std::move(tx)};
-}
-
-Draft draft_cancellation(const Round& round, const Payment& payment, const Slot& slot) {
-  Transaction tx = empty_transaction(round);
-  tx.to = round.account;
-  tx.gas_limit = kCancellationGas;
-  tx.nonce = slot.nonce;
-  tx.nonce_text = slot.nonce_text;
-  if (!is_web3(round)) tx.block_limit = slot.last_block;
-  // A replacement needs a fee that is 10% higher, unless the fee is zero. An eighth is safely above that.
-  const U256 before = slot.attempts.empty() ? U256() : slot.attempts.back().fee;
-  U256 fee = before;
-  if (!before.is_zero() && add_to(fee, U256(before.limbs[0] / 8 + 1))) tx.gas_price = std::max(tx.gas_price, fee);
-  tx.max_priority_fee = tx.gas_price;
-  return {payment.id, payment.caller, true, std::move(tx)};
-}
-
-bool needs_cancellation(const Round& round, const Payment& payment, const Slot& slot) {
+bool needs_cancellation(const Round& round, const Slot& slot) {
   const Attempt& latest = slot.attempts.back();
-  return payment.is_cancelling && !is_over(round, slot) &&
-         (!latest.is_cancellation || latest.fee < round.status.gas_price);
+  return slot.is_outdated || !latest.is_cancellation || latest.fee < round.status.gas_price;
 }
 
 }  // namespace
 
-bool is_exposed(const Payment& payment) {
-  return payment.slot &&
-         std::ranges::any_of(payment.slot->attempts, [](const Attempt& one) { return one.exposures > 0; });
-}
-
 std::string explain_wait(const Round& round, const Payment& payment) {
   if (!payment.slot) return "it has not been sent yet";
   if (is_over(round, *payment.slot)) return "its nonce is used or it has expired, and the node has no receipt for it";
-  if (is_web3(round) && payment.slot->nonce > round.status.pending_nonce)
+  if (round.is_web3() && payment.slot->nonce > round.status.pending_nonce)
     return fmt::format("nonce gap: it has nonce {}, but the node lacks nonce {}", payment.slot->nonce,
                        round.status.pending_nonce);
   return fmt::format("the group has not committed it, and is overloaded or has no quorum (the latest block is {})",
@@ -163,19 +112,19 @@ void OpenPayments::add(Payment payment) {
   payments_.push_back(std::move(payment));
 }
 
+// A pool does not replace FISCO BCOS transactions, and a caller's nonce may be out of reach. A cancellation with
+// the ID then gets a nonce of its own.
 void OpenPayments::cancel(const std::string& id) {
-  if (Payment* payment = change(id)) start_cancelling(*payment);
-}
-
-void OpenPayments::remove_note(const std::string& id) {
-  if (Payment* payment = change(id)) payment->note.clear();
-}
-
-void OpenPayments::reject(const std::string& id, Failure failure) {
   Payment* payment = change(id);
-  if (payment == nullptr || payment->is_cancelling) return;
-  payment->failure = std::move(failure);
-  start_cancelling(*payment);
+  if (payment == nullptr || std::exchange(payment->is_cancelling, true)) return;
+  if (payment->slot && payment->slot->has_id && (!payment->slot->nonce_text.empty() || payment->call.nonce))
+    release_slot(*payment);
+  payment->call.nonce.reset();
+}
+
+void OpenPayments::set_aside(const std::string& id, Failure failure) {
+  Payment* payment = change(id);
+  if (payment != nullptr && !payment->is_cancelling) leave_queue(*payment, State::not_sent, std::move(failure));
 }
 
 Result<void> OpenPayments::save_changes(const std::function<Result<void>(const Payment&)>& save) {
@@ -184,15 +133,55 @@ Result<void> OpenPayments::save_changes(const std::function<Result<void>(const P
   return {};
 }
 
+std::vector<std::string> OpenPayments::ids_to_look_up(const Round& round) const {
+  std::vector<std::string> ids;
+  if (!round.status.has_ids) return ids;
+  for (const Payment& payment : payments_) {
+    const bool is_due =
+        payment.slot ? payment.slot->has_id && (round.resends || !round.is_web3() || is_over(round, *payment.slot))
+                     : payment.is_cancelling && is_own(round, payment);
+    if (is_due) ids.push_back(payment.id);
+  }
+  for (const Payment* payment : to_estimate(round))
+    if (!payment->slot) ids.push_back(payment->id);
+  return ids;
+}
+
+void OpenPayments::apply_lookup(const Round& round, const std::string& id, const std::optional<Payment>& recorded) {
+  const Payment* known = find(id);
+  if (known == nullptr || slot_without_id(*known) != nullptr) return;
+  const bool is_displaced = known->slot && is_over(round, *known->slot);
+  Payment* payment = recorded || is_displaced ? change(id) : nullptr;
+  if (payment == nullptr) return;
+  if (!recorded) {
+    release_slot(*payment);
+    ++displaced_count_;
+    return;
+  }
+  // The ledger cannot compare calls that differ with each attempt, so their rows stay.
+  const Hash content = content_of(round.network.suite, payment->call);
+  const bool is_same =
+      content == recorded->content || (payment->has_own_digest && payment->transaction == recorded->transaction);
+  payment->is_in_ledger = !payment->has_own_digest;
+  if (!is_same && recorded->state != State::cancelled) payment->digest = recorded->content;
+  payment->content = is_same ? content : recorded->content;
+  payment->transaction = recorded->transaction;
+  payment->block_number = recorded->block_number;
+  payment->contract = recorded->contract;
+  // The ledger records an empty transfer to oneself as a cancellation, even if that was the request.
+  const bool is_as_requested = recorded->state == State::cancelled && is_same && !payment->is_cancelling;
+  leave_queue(*payment, is_as_requested ? State::succeeded : recorded->state, recorded->failure);
+}
+
 std::vector<Hash> OpenPayments::receipts_to_request(const Round& round) const {
   std::vector<Hash> hashes;
   for (const Payment& payment : payments_) {
-    if (!payment.slot) continue;
+    const Slot* slot = slot_without_id(payment);
+    if (slot == nullptr) continue;
     // Under execution rules v1, a transaction can fail without using up its nonce.
-    const bool is_missing =
-        payment.slot->nonce == round.status.pending_nonce && has_passed(kGapMs, payment.slot->signed_ms, round);
-    if (is_web3(round) && !is_over(round, *payment.slot) && !is_missing) continue;
-    for (const Attempt& attempt : payment.slot->attempts) hashes.push_back(attempt.hash);
+    const bool is_missing = slot->nonce == round.status.pending_nonce && round.resends;
+    if (round.is_web3() && !is_over(round, *slot) && !is_missing) continue;
+    for (const Attempt& attempt : slot->attempts) hashes.push_back(attempt.hash);
   }
   return hashes;
 }
@@ -201,16 +190,16 @@ void OpenPayments::apply_receipts(const Address& account, std::span<const Receip
   std::unordered_map<Hash, const Receipt*> by_hash;
   for (const Receipt& receipt : receipts) by_hash[receipt.transaction] = &receipt;
   for (Payment& payment : payments_) {
-    if (!payment.slot) continue;
-    const auto& attempts = payment.slot->attempts;
+    Slot* slot = slot_without_id(payment);
+    if (slot == nullptr) continue;
     const auto executed =
-        std::ranges::find_if(attempts, [&](const Attempt& one) { return by_hash.contains(one.hash); });
-    if (executed == attempts.end()) continue;
+        std::ranges::find_if(slot->attempts, [&](const Attempt& one) { return by_hash.contains(one.hash); });
+    if (executed == slot->attempts.end()) continue;
     change(payment.id);
     const Receipt& receipt = *by_hash.at(executed->hash);
     // A transaction that fails before it starts does not use up its nonce.
-    if (executed->is_cancellation && !receipt.is_success && attempts.size() > 1) {
-      payment.slot->attempts.erase(executed);
+    if (executed->is_cancellation && !receipt.is_success && slot->attempts.size() > 1) {
+      slot->attempts.erase(executed);
       continue;
     }
     // A FISCO BCOS hash omits the signature, so another account can use up the hash and its nonce.
@@ -221,20 +210,23 @@ void OpenPayments::apply_receipts(const Address& account, std::span<const Receip
     payment.transaction = receipt.transaction;
     payment.block_number = receipt.block_number;
     payment.contract = receipt.contract;
-    finish(payment, receipt.is_success ? State::succeeded : State::reverted);
+    if (receipt.is_success) leave_queue(payment, State::succeeded, std::nullopt);
+    else leave_queue(payment, State::reverted, receipt.failure);
   }
 }
 
 bool OpenPayments::needs_nonce_at_head(const Round& round) const {
   return std::ranges::any_of(payments_, [&](const Payment& payment) {
-    return payment.slot && payment.slot->last_block == 0 && is_over(round, *payment.slot);
+    const Slot* slot = slot_without_id(payment);
+    return slot != nullptr && slot->last_block == 0 && is_over(round, *slot);
   });
 }
 
 void OpenPayments::apply_nonce(BlockNumber block, std::uint64_t nonce) {
   for (Payment& payment : payments_) {
-    if (!payment.slot || payment.slot->last_block != 0 || payment.slot->nonce >= nonce) continue;
-    payment.slot->last_block = block;
+    Slot* slot = slot_without_id(payment);
+    if (slot == nullptr || slot->last_block != 0 || slot->nonce >= nonce) continue;
+    slot->last_block = block;
     change(payment.id);
   }
 }
@@ -243,125 +235,158 @@ void OpenPayments::apply_nonce(BlockNumber block, std::uint64_t nonce) {
 std::optional<BlockRange> OpenPayments::blocks_to_search(const Round& round) const {
   std::optional<BlockRange> range;
   for (const Payment& payment : payments_) {
-    if (!payment.slot || payment.slot->last_block == 0 || payment.slot->last_block > round.status.head) continue;
-    const BlockNumber first = payment.slot->searched_to + 1;
-    if (!range || first > range->first) range = {first, std::min(payment.slot->last_block, first + kSearchStep - 1)};
+    const Slot* slot = slot_without_id(payment);
+    if (slot == nullptr || slot->last_block == 0 || slot->last_block > round.status.head) continue;
+    const BlockNumber first = slot->searched_to + 1;
+    if (!range || first > range->first) range = {first, std::min(slot->last_block, first + kSearchStep - 1)};
   }
   return range;
 }
 
-std::size_t OpenPayments::apply_search(BlockRange range, const std::set<Hash>& transactions) {
-  std::size_t released_count = 0;
+void OpenPayments::apply_search(BlockRange range, const std::set<Hash>& transactions) {
   for (Payment& payment : payments_) {
-    if (!payment.slot || payment.slot->last_block == 0 || payment.slot->searched_to + 1 < range.first) continue;
-    Slot& slot = *payment.slot;
-    if (std::ranges::any_of(slot.attempts, [&](const Attempt& one) { return transactions.contains(one.hash); }))
+    Slot* slot = slot_without_id(payment);
+    if (slot == nullptr || slot->last_block == 0 || slot->searched_to + 1 < range.first) continue;
+    if (std::ranges::any_of(slot->attempts, [&](const Attempt& one) { return transactions.contains(one.hash); }))
       continue;  // Its receipt will follow.
     change(payment.id);
-    slot.searched_to = std::max(slot.searched_to, range.last);
-    if (slot.searched_to < slot.last_block) continue;
+    slot->searched_to = std::max(slot->searched_to, range.last);
+    if (slot->searched_to < slot->last_block) continue;
     release_slot(payment);
-    ++released_count;
+    ++displaced_count_;
   }
-  return released_count;
 }
 
 std::vector<const Payment*> OpenPayments::to_estimate(const Round& round) const {
+  std::map<std::tuple<std::optional<Address>, std::string_view, bool>, std::size_t> counts;
+  std::multimap<std::size_t, const Payment*> by_turn;
+  std::size_t signed_count = 0;
+  for (const Payment& payment : payments_) {
+    if (!is_own(round, payment)) continue;
+    const bool is_signed = payment.slot && (!payment.slot->is_outdated || is_over(round, *payment.slot));
+    if (is_signed && !is_over(round, *payment.slot) && !payment.call.nonce) ++signed_count;
+    if (is_signed || payment.limits || payment.is_cancelling) continue;
+    const Call& call = payment.call;
+    const auto kind =
+        std::tuple(call.input.empty() ? std::nullopt : call.to, as_text(call.input).substr(0, 4), call.value.is_zero());
+    by_turn.emplace(counts[kind]++, &payment);
+  }
+  // A node of 0.4.0 takes FISCO BCOS transactions one at a time.
+  const std::size_t window = round.is_web3() || round.status.has_ids ? kWindow : 32;
   std::vector<const Payment*> found;
-  for (const Payment& payment : payments_)
-    if (is_own(round, payment) && !payment.limits && !payment.slot && found.size() < window_of(round))
-      found.push_back(&payment);
+  for (const auto& [turn, payment] : by_turn)
+    if (signed_count + found.size() < window || payment->slot) found.push_back(payment);
+  const auto first_turn = std::span(found).first(std::min(found.size(), counts.size()));
+  if (!first_turn.empty())
+    std::ranges::rotate(first_turn, first_turn.begin() + static_cast<std::ptrdiff_t>(round.number % first_turn.size()));
   return found;
 }
 
 void OpenPayments::apply_estimate(const Round& round, const std::string& id, const Estimate& estimate) {
   const Payment* known = find(id);
   if (known == nullptr || known->limits) return;
-  if (estimate.verdict == Verdict::rejected) reject(id, estimate.failure);
-  Payment* payment = estimate.verdict == Verdict::accepted ? change(id) : nullptr;
-  if (payment == nullptr) return;
-  const std::uint64_t given = payment->call.gas_limit;
-  const std::uint64_t gas = given == 0 ? estimate.gas : std::min(given, estimate.gas);
-  payment->limits = {gas, is_web3(round) && given == 0 ? gas + gas / 4 : gas, kLifetime};
+  if (estimate.verdict == Verdict::rejected) set_aside(id, estimate.failure);
+  if (Payment* payment = estimate.verdict == Verdict::accepted ? change(id) : nullptr)
+    payment->limits = first_limits(round, *payment, estimate.gas);
+}
+
+// A payment that only the balance before earlier payments would cover waits for their block, and is estimated again.
+bool OpenPayments::may_sign(const Round& round, const Payment& payment, U256& budget) {
+  if (auto failure = check_terms(round, payment)) {
+    set_aside(payment.id, std::move(*failure));
+    return false;
+  }
+  const U256 cost = cost_of(round, payment);
+  if (payment.slot || payment.call.nonce || cost > round.status.balance) return true;  // The node decides.
+  if (cost <= budget) return subtract_from(budget, cost);
+  change(payment.id)->limits.reset();
+  return false;
 }
 
 std::vector<Draft> OpenPayments::draft(const Round& round) {
   std::vector<Draft> drafts;
-  std::set<std::uint64_t> taken;  // The nonces of abandoned payments are free, which makes those lose their slots.
-  std::size_t sent_count = 0;
+  std::set<std::uint64_t> taken, own;
   std::uint64_t gaps_end = 0;
+  U256 budget = round.status.balance;
   for (const Payment& payment : payments_) {
     if (!payment.slot || is_over(round, *payment.slot)) continue;
     const Slot& slot = *payment.slot;
-    const bool is_ours = is_own(round, payment);
-    if (!is_ours && has_passed(kAbandonedMs, slot.attempts.back().sent_ms, round)) continue;
     taken.insert(slot.nonce);
-    ++sent_count;
-    if (is_ours && has_passed(kGapMs, slot.signed_ms, round)) gaps_end = std::max(gaps_end, slot.nonce);
-    if (is_ours && needs_cancellation(round, payment, slot)) drafts.push_back(draft_cancellation(round, payment, slot));
+    if (!is_own(round, payment)) continue;
+    own.insert(slot.nonce);
+    if (round.is_stalled && !payment.call.nonce) gaps_end = std::max(gaps_end, slot.nonce);
+    if (!payment.call.nonce) std::ignore = subtract_from(budget, std::min(budget, cost_of(round, payment)));
+    if (payment.is_cancelling) {
+      if (needs_cancellation(round, slot)) drafts.push_back(draft_cancellation(round, payment, 0));
+    } else if (slot.is_outdated && payment.limits && may_sign(round, payment, budget)) {
+      drafts.push_back(draft_call(round, payment, 0));
+    }
   }
+  for (const Payment& payment : payments_)
+    if (payment.call.nonce) own.insert(*taken.insert(*payment.call.nonce).first);
   std::uint64_t next = round.status.pending_nonce;
-  const auto skip_taken = [&] {
+  const auto take_nonce = [&] {
     while (taken.contains(next)) ++next;
+    return *own.insert(next++).first;
   };
-  for (const Payment& payment : payments_) {
-    if (!is_own(round, payment) || payment.slot || !payment.limits) continue;
-    skip_taken();
-    if (sent_count++ >= window_of(round) && next >= gaps_end) break;
-    if (const auto failure = check_terms(round, payment.call)) reject(payment.id, *failure);
-    else drafts.push_back(draft_call(round, payment, *payment.limits, is_web3(round) ? next++ : 0));
+  for (Payment& payment : payments_) {
+    if (!is_own(round, payment) || payment.slot) continue;
+    if (payment.is_cancelling && !round.status.has_ids) leave_queue(*change(payment.id), State::cancelled, {});
+    else if (payment.is_cancelling) drafts.push_back(draft_cancellation(round, payment, take_nonce()));
+    else if (payment.limits && may_sign(round, payment, budget))
+      drafts.push_back(draft_call(round, payment, payment.call.nonce ? *payment.call.nonce : take_nonce()));
   }
-  for (skip_taken(); next < gaps_end && drafts.size() < window_of(round); skip_taken()) {
-    drafts.push_back(draft_cancellation(round, {.id = fmt::format("\t{}", next)}, {.nonce = next}));
-    ++next;
-  }
+  // A filler also takes the nonce of another command's payment that the node lacks.
+  for (std::uint64_t nonce = round.status.pending_nonce; nonce < gaps_end && drafts.size() < kWindow; ++nonce)
+    if (!own.contains(nonce)) drafts.push_back(draft_filler(round, nonce));
   return drafts;
 }
 
 void OpenPayments::apply_signature(const Round& round, const Draft& draft, const Hash& hash, Bytes bytes) {
-  if (find(draft.id) == nullptr) add({.id = draft.id, .is_cancelling = true});  // a gap filler
   Payment* payment = change(draft.id);
   if (payment == nullptr) return;
   if (!payment->slot)
-    payment->slot = {draft.tx.nonce, draft.tx.nonce_text, round.now_ms, round.status.head, draft.tx.block_limit};
-  payment->slot->attempts.push_back({hash, std::move(bytes), draft.is_cancellation, draft.tx.gas_price});
-  if (!draft.is_cancellation) payment->transaction = hash;
+    payment->slot = {draft.tx.nonce, draft.tx.nonce_text, round.status.head, draft.tx.block_limit, {}, draft.has_id};
+  payment->slot->is_outdated = false;
+  payment->slot->attempts.push_back({hash, std::move(bytes), draft.kind != Draft::Kind::call, draft.tx.gas_price});
+  if (draft.kind == Draft::Kind::call) payment->transaction = hash;
 }
 
-std::vector<Sending> OpenPayments::begin_sending(const Round& round, std::vector<Bytes>& transactions) {
+std::vector<Sending> OpenPayments::to_resend(const Round& round) const {
   std::vector<Sending> sendings;
-  for (Payment& payment : payments_) {
-    if (!is_own(round, payment) || !payment.slot || is_over(round, *payment.slot)) continue;
-    Attempt& attempt = payment.slot->attempts.back();
+  for (const Payment& payment : payments_) {
+    if (!round.resends || !is_own(round, payment) || !payment.slot || is_over(round, *payment.slot)) continue;
+    const Attempt& attempt = payment.slot->attempts.back();
     const bool is_pooled = payment.slot->nonce < round.status.pending_nonce && !attempt.is_cancellation;
-    if (is_pooled || payment.is_cancelling != attempt.is_cancellation) continue;
-    if (attempt.sent_ms != 0 && !has_passed(kResendMs, attempt.sent_ms, round)) continue;
-    change(payment.id);
-    ++attempt.exposures;
-    attempt.sent_ms = round.now_ms;
-    sendings.push_back({payment.id, attempt.hash});
-    transactions.push_back(attempt.bytes);
+    if (is_pooled || payment.slot->is_outdated || payment.is_cancelling != attempt.is_cancellation) continue;
+    sendings.push_back({payment.id, attempt.hash, attempt.bytes, true});
   }
   return sendings;
 }
 
+// A first rejection may be a proxy's second attempt, after another node has accepted the transaction. So only a
+// rejection that is repeated after a look at the ledger and the pool counts.
 void OpenPayments::apply_delivery(const Round& round, const Sending& sending, const Delivery& delivery) {
-  if (delivery.verdict != Verdict::deferred && delivery.verdict != Verdict::rejected) return;
-  Payment* payment = change(sending.id);
+  const Payment* known = find(sending.id);
+  if (known == nullptr || !known->slot || !has_attempt(*known, sending.hash)) return;
+  const Code code = delivery.failure.code;
+  const bool has_id = known->slot->has_id;
+  // Another account can use up the hash of a FISCO BCOS transaction.
+  const bool is_used_up = !round.is_web3() && (code == Code::nonce_used || code == Code::already_in_chain);
+  const bool is_obsolete = has_id && (code == Code::duplicate_payment || is_used_up);
+  const bool is_out_of_reach = code == Code::nonce_too_high && known->call.nonce;
+  const bool is_rejected =
+      (delivery.verdict == Verdict::rejected || is_out_of_reach) && sending.is_repeat && !known->is_cancelling;
+  Payment* payment = is_obsolete || is_rejected ? change(sending.id) : nullptr;
   if (payment == nullptr || !payment->slot) return;
-  const auto attempt = std::ranges::find(payment->slot->attempts, sending.hash, &Attempt::hash);
-  if (attempt == payment->slot->attempts.end()) return;
-  --attempt->exposures;
-  if (payment->is_cancelling && !is_exposed(*payment) && !is_gap_filler(*payment)) release_slot(*payment);
-  if (delivery.verdict == Verdict::deferred || payment->is_cancelling) return;
-  const auto lower = is_exposed(*payment) || !payment->limits
-                         ? std::nullopt
-                         : lower_limits(round, payment->call, *payment->limits, delivery.failure.code);
-  if (lower) {
-    payment->limits = lower;
+  const auto lower = payment->limits ? lower_limits(round, payment->call, *payment->limits, code) : std::nullopt;
+  if (is_obsolete) {
     release_slot(*payment);
+  } else if (lower) {
+    payment->slot->is_outdated = true;
+    payment->limits = lower;
   } else {
-    reject(sending.id, delivery.failure);
+    set_aside(sending.id, delivery.failure);
   }
 }
 

@@ -6,55 +6,56 @@
 
 #include "access/sdk/account.hpp"
 #include "base/hex.hpp"
-#include "base/utc_time.hpp"
-#include "crypto/secp256k1_ecdsa.hpp"
-#include "crypto/tokens.hpp"
 #include "keys/device/device_key.hpp"
-#include "protocol/transactions/web3_transaction.hpp"
+#include "os/files.hpp"
 
 namespace hanse::outbox {
 namespace {
 
-constexpr TimeMs kDayMs = 86'400'000;
+constexpr TimeMs kResendMs = 500, kGapMs = 1'000, kEstimatesMs = 400;
 constexpr TimeMs kStallMs = 3'000;  // A node that responds, but commits nothing, may be cut off from the others.
+
+// This file says that the ledger records IDs. A proxy that hides the look-up must not make the outbox omit them.
+constexpr char kHasIdsSuffix[] = ".has-ids";
 
 Result<Hash> hash_of_signed(const Network& network, const Bytes& bytes) {
   if (network.kind == TransactionKind::web3) return keccak256(bytes);
-  return TRY(decode_transaction(network.suite, network.kind, bytes)).hash;
+  auto parsed = TRY(parse_transaction(network.suite, {network.kind, bytes}));
+  put_hashes(network.suite, {&parsed, 1});
+  return parsed.tx.hash;
 }
 
-Result<Added> repeat(const Payment& request, Payment known) {
-  if (!known.digest.is_zero() && known.digest != request.digest)
-    return fail(Code::in_use, "the ID {} was already used for another payment", known.id);
-  if (known.network == request.network) return Added{std::move(known)};
-  return fail(
-      Code::in_use,
-      "this payment was already sent through the other API or with another chain ID, and its status there is {}",
-      name_of(known.state));
+TimeMs steady_ms() {
+  return std::chrono::duration_cast<std::chrono::milliseconds>(std::chrono::steady_clock::now().time_since_epoch())
+      .count();
+}
+
+// Keeps what an earlier request with the ID has signed, if only the slot keeps that from being executed too.
+Payment resume(Payment request, const Payment& earlier) {
+  request.transaction = earlier.transaction;
+  if (!earlier.slot || earlier.slot->has_id) return request;
+  request.slot = earlier.slot;
+  request.slot->is_outdated = true;
+  return request;
+}
+
+Result<void> check_network(const Payment& known, const Hash& network) {
+  if (known.network == network || !known.slot || known.slot->has_id) return {};
+  return fail(Code::refused, "this payment was sent through the other API or with another chain ID; finish it there");
 }
 
 }  // namespace
 
-Result<Bytes> sign_uniquely(const KeyPair& key, const Transaction& tx) {
-  if (tx.kind == TransactionKind::native)  // Its nonce is random.
+Result<Bytes> sign_draft(const KeyPair& key, const Draft& draft) {
+  const Transaction& tx = draft.tx;
+  if (tx.kind == TransactionKind::native)
     return signed_with(key, [&] { return sign_native_transaction(key, tx, tx.chain_text, tx.group_text); });
   if (key.suite != Suite::standard) return fail(Code::bad_request, "an SM2 key cannot sign Ethereum transactions");
-  const Hash entropy = Hash::of(as_bytes(random_token(Hash::kSize / 2)));
-  if (key.device) {
-    Transaction marked = tx;
-    marked.access_list = {{Address::of(BytesView(entropy).first(Address::kSize))}};
-    marked.gas_limit += kDeviceMarkerGas;
-    return signed_with(key, [&] { return sign_web3_transaction(key, marked); });
-  }
-  const auto parsed = TRY(parse_web3_transaction(encode_web3_transaction(tx, {0, U256(1), U256(1)})));
-  const Bytes signature = secp256k1::sign(key.secret, keccak256(parsed.signed_bytes), &entropy);
-  const BytesView r_and_s(signature.data(), 2 * Hash::kSize);
-  return encode_web3_transaction(
-      tx, {signature.back(), U256::from_be(r_and_s.first(Hash::kSize)), U256::from_be(r_and_s.last(Hash::kSize))});
+  return signed_with(key, [&] { return sign_web3_transaction(key, tx); });
 }
 
 Result<Outbox> Outbox::open(Options options) {
-  if (!options.clock) options.clock = wall_clock_ms;
+  if (!options.clock) options.clock = steady_ms;
   Outbox outbox(std::move(options));
   const Options& given = outbox.options_;
   Result<void> connected = outbox.connect();
@@ -66,6 +67,7 @@ Result<Outbox> Outbox::open(Options options) {
   if (given.directory.empty() || (!given.creates_file && !std::filesystem::exists(path, error) && !error)) path.clear();
   outbox.store_ = TRY(Store::open(path, identity.network));
   outbox.round_.account = given.account;
+  outbox.round_.status.has_ids = !path.empty() && std::filesystem::exists(path + kHasIdsSuffix, error);
   return outbox;
 }
 
@@ -81,7 +83,8 @@ Result<void> Outbox::connect() {
   }
   round_.network = node->network();
   node_ = std::move(node);
-  is_new_node_ = true;
+  progress_ms_ = options_.clock();
+  resend_ms_ = progress_ms_;
   return {};
 }
 
@@ -92,48 +95,116 @@ Result<void> Outbox::check_can_keep_ids() const {
 }
 
 Result<void> Outbox::update(const std::function<void(OpenPayments&)>& change) {
-  return store_->update(options_.clock(), [&](OpenPayments& open) {
+  const std::size_t finished_count = store_->finished().size();
+  TRY(store_->update([&](OpenPayments& open) {
     change(open);
+    const std::size_t displaced_count = open.take_displaced_count();
+    displaced_count_ += displaced_count;
+    has_progressed_ |= displaced_count > 0;
     return Result<void>();
-  });
+  }));
+  has_progressed_ |= store_->finished().size() > finished_count;
+  return {};
+}
+
+Result<void> Outbox::add_one(OpenPayments& open, Payment request, Result<Added>& result) {
+  request.network = identity_.value_or(ChainIdentity()).network;
+  const Payment* queued = open.find(request.id);
+  const std::optional<Payment> known = queued != nullptr ? *queued : TRY(store_->find(request.id));
+  // Such a call differs with each attempt, so the one that may have been sent is the one to finish.
+  if (request.has_own_digest && known && (known->state == State::pending || known->transaction)) {
+    request.call = known->call;
+    request.note = known->note;
+  }
+  const Hash content = content_of(round_.network.suite, request.call);
+  const bool is_free = !known || (known->state == State::not_sent && !known->transaction);
+  if (!is_free && !known->digest.is_zero() && known->digest != request.digest) {
+    result = fail(Code::in_use, "the ID {} was already used for another payment", request.id);
+    if (!is_final(known->state)) result = Added{{.id = request.id, .state = State::not_sent}, content};
+  } else if (known && is_final(known->state)) {
+    result = Added{*known, request.has_own_digest ? known->content : content};
+  } else if (queued != nullptr) {
+    result = Added{*known, content};
+  } else if (const auto same = known ? check_network(*known, request.network) : Result<void>(); !same) {
+    result = pass(same);
+  } else {
+    request.is_cancelling = known && known->is_cancelling;
+    result = Added{{.id = request.id}, content};
+    open.add(known ? resume(std::move(request), *known) : std::move(request));
+  }
+  return {};
 }
 
 Result<std::vector<Result<Added>>> Outbox::add(std::vector<Payment> payments) {
-  std::vector<Result<Added>> results;
-  const TimeMs now_ms = options_.clock();
-  const Hash network = identity_.value_or(ChainIdentity()).network;
-  TRY(store_->update(now_ms, [&](OpenPayments& open) -> Result<void> {
-    for (Payment& payment : payments) {
-      payment.network = network;
-      const Payment* pending = open.find(payment.id);
-      std::optional<Payment> known = pending != nullptr ? *pending : TRY(store_->find(payment.id));
-      results.push_back(known ? repeat(payment, std::move(*known)) : Added{payment, true});
-      if (!known) open.add(std::move(payment));
-    }
-    return store_->prune(now_ms - static_cast<TimeMs>(options_.retention_days) * kDayMs);
+  store_->finished().clear();
+  std::vector<Result<Added>> results(payments.size());
+  TRY(store_->update([&](OpenPayments& open) -> Result<void> {
+    for (std::size_t i = 0; i < payments.size(); ++i) TRY(add_one(open, std::move(payments[i]), results[i]));
+    return {};
   }));
+  // Another call has this ID here. That may be the wrong one, so the ledger decides.
+  std::optional<Error> problem;
+  for (Result<Added>& added : results) {
+    if (!added || added->payment.state != State::not_sent) continue;
+    const Lookup recorded = problem ? std::unexpected(*problem) : find_in_ledger(added->payment.id);
+    if (!recorded) problem = recorded.error();
+    if (!recorded) added = pass(recorded);
+    else if (const std::optional<Payment>& payment = *recorded) added->payment = *payment;
+    else added = fail(Code::in_use, "the ID {} is in use for another payment", added->payment.id);
+  }
   return results;
 }
 
-Result<void> Outbox::cancel(const std::string& id) {
-  return update([&](OpenPayments& open) { open.cancel(id); });
+Result<void> Outbox::cancel(const std::string& id, const std::string& caller) {
+  return store_->update([&](OpenPayments& open) -> Result<void> {
+    if (open.find(id) == nullptr) {
+      const Hash network = identity_.value_or(ChainIdentity()).network;
+      const Payment known = TRY(store_->find(id)).value_or(Payment{.id = id, .caller = caller});
+      if (is_final(known.state)) return {};
+      TRY(check_network(known, network));
+      Payment again{.id = id, .caller = known.caller, .note = known.note, .network = network};
+      if (known.transaction) again.digest = known.digest;
+      again.has_own_digest = known.has_own_digest;
+      open.add(resume(std::move(again), known));
+    }
+    open.cancel(id);
+    return {};
+  });
 }
 
-Result<bool> Outbox::withdraw(const std::string& id) {
-  bool is_unsent = false;
+Result<bool> Outbox::withdraw(const std::string& id, const Error& cause) {
+  bool is_unsigned = false;
   TRY(update([&](OpenPayments& open) {
     const Payment* payment = open.find(id);
-    is_unsent = payment != nullptr && !is_exposed(*payment);
-    if (is_unsent) open.cancel(id);
+    is_unsigned = payment != nullptr && !payment->transaction && !payment->is_cancelling;
+    if (is_unsigned) open.set_aside(id, {cause.code, cause.text});
   }));
-  return is_unsent;
+  return is_unsigned;
+}
+
+Lookup Outbox::find_in_ledger(const std::string& id) {
+  Lookup found;
+  for (std::size_t tried = 0; tried < options_.nodes.size(); ++tried) {
+    const Result<void> connected = node_ ? Result<void>() : connect();
+    found = connected ? node_->look_up(options_.account, {&id, 1}).front() : pass(connected);
+    if (!found && connected && found.error().code == Code::not_supported && !round_.status.has_ids) return std::nullopt;
+    if (found) break;
+    switch_node(found.error());
+  }
+  return found;
+}
+
+Lookup Outbox::find(const std::string& id) {
+  if (const auto just = store_->finished().find(id); just != store_->finished().end()) return just->second;
+  const std::optional<Payment> row = TRY(store_->find(id));
+  if (row && row->state != State::not_sent) return row;
+  const std::optional<Payment> recorded = TRY(find_in_ledger(id));
+  return recorded ? recorded : row;
 }
 
 Result<std::vector<Payment>> Outbox::pending() {
   std::vector<Payment> payments;
-  TRY(update([&](OpenPayments& open) {
-    std::ranges::remove_copy_if(open.all(), std::back_inserter(payments), is_gap_filler);
-  }));
+  TRY(update([&](OpenPayments& open) { payments.assign(open.all().begin(), open.all().end()); }));
   return payments;
 }
 
@@ -143,119 +214,154 @@ void Outbox::switch_node(Error problem) {
   node_index_ = (node_index_ + 1) % options_.nodes.size();
 }
 
-// A node that is behind offers used nonces. That is safe but slow, so such a node is passed over once.
 Result<void> Outbox::begin_round() {
   if (!node_) TRY(connect());
-  const BlockNumber previous_head = round_.status.head;
-  round_.status = TRY(node_->status(options_.account));
-  round_.network.chain_id = round_.status.chain_id;
-  round_.now_ms = options_.clock();
-  if (std::exchange(is_new_node_, false)) {
-    progress_ms_ = round_.now_ms;
-    if (round_.status.head < previous_head) return fail(Code::unreachable, "node {} is behind", node_index_ + 1);
-  }
+  const Status status = TRY(node_->status(options_.account));
+  if (round_.status.has_ids && !status.has_ids)
+    return fail(Code::not_supported, "node {} does not serve payment IDs, although the group has them",
+                node_index_ + 1);
+  if (status.has_ids && !round_.status.has_ids && store_->is_durable())
+    TRY(write_small_file(store_->path() + kHasIdsSuffix, "", kSecretMode));
+  ++round_.number;
+  const TimeMs now_ms = options_.clock();
+  if (round_.is_web3() ? status.nonce > round_.status.nonce : status.head > round_.status.head) progress_ms_ = now_ms;
+  round_.status = status;
+  round_.network.chain_id = status.chain_id;
+  round_.resends = now_ms >= resend_ms_;
+  round_.is_stalled = round_.resends && now_ms - progress_ms_ >= kGapMs;
+  if (round_.resends) resend_ms_ = now_ms + kResendMs;
   return {};
 }
 
 Result<bool> Outbox::advance(const std::optional<std::string>& only_id) {
   problem_.reset();
+  store_->finished().clear();
   has_progressed_ = false;
   round_.only_id = only_id;
   TRY(update([](OpenPayments& /*open*/) {}));
-  if (store_->open_payments().all().empty()) return false;
+  const auto is_waiting = [this] {
+    return std::ranges::any_of(store_->open_payments().all(), [this](const Payment& payment) {
+      return payment.slot && payment.id == round_.only_id.value_or(payment.id);
+    });
+  };
+  const bool was_waiting = is_waiting();
+  if (!was_waiting) progress_ms_ = options_.clock();
   if (auto begun = begin_round(); !begun) {
     switch_node(std::move(begun.error()));
     return false;
   }
-  const bool was_waiting = send_problem_ || std::ranges::any_of(store_->open_payments().all(), is_exposed);
-  TRY(learn_outcomes());
-  TRY(sign_and_send());
-  if (has_progressed_ || (!was_waiting && !problem_)) progress_ms_ = round_.now_ms;
-  if (has_progressed_ || store_->open_payments().all().empty()) send_problem_.reset();
-  if (options_.nodes.size() > 1 && std::abs(round_.now_ms - progress_ms_) >= kStallMs)
+  TRY(read_receipts());
+  TRY(read_records());
+  if (node_) TRY(sign_and_send());
+  if (!was_waiting) progress_ms_ = options_.clock();
+  if (has_progressed_ || !is_waiting()) send_problem_.reset();
+  if (node_ && options_.nodes.size() > 1 && (problem_ || options_.clock() - progress_ms_ >= kStallMs))
     switch_node(problem_.value_or(Error{Code::timeout, fmt::format("node {} commits nothing", node_index_ + 1)}));
   return has_progressed_;
+}
+
+Result<void> Outbox::read_records() {
+  const std::vector<std::string> ids = store_->open_payments().ids_to_look_up(round_);
+  if (ids.empty()) return {};
+  const std::vector<Lookup> found = node_->look_up(options_.account, ids);
+  const auto failed = std::ranges::find_if(found, [](const Lookup& one) { return !one; });
+  if (failed != found.end()) switch_node(failed->error());
+  return update([&](OpenPayments& open) {
+    for (std::size_t i = 0; i < ids.size(); ++i)
+      if (found[i]) open.apply_lookup(round_, ids[i], *found[i]);
+  });
 }
 
 Result<void> Outbox::apply_receipts(std::vector<Receipt> receipts) {
   if (receipts.empty()) return {};
   has_progressed_ = true;
-  receipts_ = std::move(receipts);
-  return update([&](OpenPayments& open) { open.apply_receipts(options_.account, receipts_); });
+  return update([&](OpenPayments& open) { open.apply_receipts(options_.account, receipts); });
 }
 
-Result<void> Outbox::learn_outcomes() {
+// A search that fails concerns only its own payments, so it is not a problem of the round.
+Result<void> Outbox::read_receipts() {
+  constexpr int kSearchesMax = 16;
   const OpenPayments& open = store_->open_payments();
   TRY(apply_receipts(node_->receipts(open.receipts_to_request(round_))));
   if (open.needs_nonce_at_head(round_)) {
     const auto nonce = node_->nonce_at(options_.account, round_.status.head);
     if (nonce) TRY(update([&](OpenPayments& current) { current.apply_nonce(round_.status.head, *nonce); }));
   }
-  return search_blocks();
-}
-
-// A search that fails concerns only its own payments, so it is not a problem of the round.
-Result<void> Outbox::search_blocks() {
-  constexpr int kSearchesMax = 16;
   for (int i = 0; i < kSearchesMax; ++i) {
-    const auto range = store_->open_payments().blocks_to_search(round_);
+    const auto range = open.blocks_to_search(round_);
     const auto hashes = range ? node_->transactions_in(range->first, range->last) : fail(Code::not_found, "");
     if (!range || !hashes) break;
-    const std::set<Hash> found(hashes->begin(), hashes->end());
-    std::size_t released_count = 0;
-    TRY(update([&](OpenPayments& open) { released_count = open.apply_search(*range, found); }));
-    displaced_count_ += released_count;
-    has_progressed_ |= released_count > 0;
-    if (const auto next = store_->open_payments().blocks_to_search(round_); next && next->first == range->first) break;
+    TRY(update([&](OpenPayments& current) { current.apply_search(*range, {hashes->begin(), hashes->end()}); }));
+    if (const auto next = open.blocks_to_search(round_); next && next->first == range->first) break;
   }
   return {};
 }
 
-Result<void> Outbox::sign_drafts(OpenPayments& open) {
+// Requests ever more estimates at once until the round's time is up, so that slow ones do not exceed the timeout.
+std::vector<std::pair<std::string, Estimate>> Outbox::estimate() {
+  std::vector<std::pair<std::string, Estimate>> estimates;
+  std::vector<const Payment*> unknown;
+  for (const Payment* payment : store_->open_payments().to_estimate(round_)) {
+    if (round_.is_web3() && payment->call.gas_limit != 0)
+      estimates.emplace_back(payment->id, Estimate{Verdict::accepted});
+    else unknown.push_back(payment);
+  }
+  const TimeMs end_ms = options_.clock() + kEstimatesMs;
+  std::span<const Payment*> rest = unknown;
+  for (std::size_t count = 1; !rest.empty() && (count == 1 || options_.clock() < end_ms); count *= 4) {
+    std::vector<Transaction> calls;
+    for (const Payment* payment : rest.first(std::min(count, rest.size())))
+      calls.push_back(draft_call(round_, *payment, 0).tx);
+    for (Estimate& one : node_->estimate(calls)) {
+      // A call that times out by itself, also on the next node, would hold up every round.
+      const bool is_too_slow =
+          count == 1 && one.failure.code == Code::timeout && !slow_ids_.insert(rest.front()->id).second;
+      if (one.verdict == Verdict::unknown && one.failure.code != Code::duplicate_payment)
+        problem_ = {one.failure.code, one.failure.text};
+      if (is_too_slow) one.verdict = Verdict::rejected;
+      if (one.verdict != Verdict::unknown) slow_ids_.erase(rest.front()->id);
+      estimates.emplace_back(rest.front()->id, std::move(one));
+      rest = rest.subspan(1);
+    }
+  }
+  return estimates;
+}
+
+Result<void> Outbox::sign_drafts(OpenPayments& open, std::vector<Sending>& sendings) {
   std::vector<Draft> drafts = open.draft(round_);
   if (drafts.empty()) return {};
-  for (Draft& draft : drafts)
-    if (draft.tx.kind == TransactionKind::native && draft.tx.nonce_text.empty())
-      draft.tx.nonce_text = sdk::random_nonce();
+  for (Draft& draft : drafts) {
+    std::string& nonce = draft.tx.nonce_text;
+    if (!round_.is_web3() && (nonce.empty() || nonce.ends_with(':'))) nonce += sdk::random_nonce();
+  }
   auto signatures = options_.sign(drafts);
   for (std::size_t i = 0; i < drafts.size(); ++i) {
     const auto hash = signatures[i] ? hash_of_signed(round_.network, *signatures[i]) : pass(signatures[i]);
-    if (hash) open.apply_signature(round_, drafts[i], *hash, std::move(*signatures[i]));
-    else if (signatures[i] || hash.error().code == Code::bad_request)
-      open.reject(drafts[i].id, {hash.error().code, hash.error().text});
-    else return pass(hash);
+    if (hash) {
+      sendings.push_back({drafts[i].id, *hash, *signatures[i]});
+      open.apply_signature(round_, drafts[i], *hash, std::move(*signatures[i]));
+    } else if (signatures[i] || hash.error().code == Code::bad_request) {
+      if (Payment* payment = open.change(drafts[i].id)) payment->is_cancelling = false;
+      open.set_aside(drafts[i].id, {hash.error().code, hash.error().text});
+    } else {
+      return pass(hash);
+    }
   }
   return {};
 }
 
 Result<void> Outbox::sign_and_send() {
-  std::vector<std::pair<std::string, Estimate>> estimates;
-  std::vector<std::string> asked_ids;
-  std::vector<Call> calls;
-  for (const Payment* payment : store_->open_payments().to_estimate(round_)) {
-    if (round_.network.kind == TransactionKind::web3 && payment->call.gas_limit != 0) {
-      estimates.emplace_back(payment->id, Estimate{.verdict = Verdict::accepted, .gas = payment->call.gas_limit});
-    } else {
-      asked_ids.push_back(payment->id);
-      calls.push_back(payment->call);
-    }
-  }
-  if (!calls.empty())
-    for (std::size_t i = 0; Estimate & estimate : node_->estimate(options_.account, calls))
-      estimates.emplace_back(asked_ids[i++], std::move(estimate));
-
+  const auto estimates = estimate();
   std::vector<Sending> sendings;
-  std::vector<Bytes> transactions;
   Result<void> signing;
   TRY(update([&](OpenPayments& open) {
-    for (const auto& [id, estimate] : estimates) {
-      open.apply_estimate(round_, id, estimate);
-      if (estimate.verdict == Verdict::deferred) problem_ = {estimate.failure.code, estimate.failure.text};
-    }
-    signing = sign_drafts(open);
-    round_.now_ms = options_.clock();
-    sendings = open.begin_sending(round_, transactions);
+    for (const auto& [id, estimate] : estimates) open.apply_estimate(round_, id, estimate);
+    sendings = open.to_resend(round_);
+    signing = sign_drafts(open, sendings);
   }));
+  std::vector<Bytes> transactions;
+  transactions.reserve(sendings.size());
+  for (Sending& sending : sendings) transactions.push_back(std::move(sending.bytes));
   if (!sendings.empty()) TRY(apply_deliveries(sendings, node_->send(transactions)));
   return signing;
 }
@@ -269,27 +375,32 @@ Result<void> Outbox::apply_deliveries(std::span<const Sending> sendings, std::sp
   send_problem_.reset();
   for (std::size_t i = 0; i < sendings.size(); ++i) {
     const auto& [verdict, failure, receipt] = deliveries[i];
-    if (receipt) receipts.push_back(*receipt);
-    else if (verdict == Verdict::accepted) last_accepted = sendings[i].hash;
-    else if (verdict != Verdict::rejected && failure.code != Code::nonce_used)
+    const Payment* payment = store_->open_payments().find(sendings[i].id);
+    const bool is_call = !sendings[i].id.empty() && (payment == nullptr || !payment->is_cancelling);
+    if (receipt) {
+      receipts.push_back(*receipt);
+    } else if (verdict == Verdict::accepted) {
+      last_accepted = sendings[i].hash;
+    } else if (verdict == Verdict::rejected && is_call) {  // The next round confirms it, or signs again.
+      has_progressed_ = true;
+      resend_ms_ = 0;
+    } else if (failure.code != Code::nonce_used && failure.code != Code::duplicate_payment) {
       send_problem_ = {failure.code, failure.text};
+    }
   }
-  if (send_problem_) problem_ = send_problem_;
   if (receipts.empty() && last_accepted) receipts = node_->receipts({&*last_accepted, 1});  // This awaits its block.
   return apply_receipts(std::move(receipts));
 }
 
 std::string Outbox::explain_wait(const Payment& payment) const {
   if (!node_ && problem_ && problem_->code != Code::timeout) return problem_->text;
-  const std::optional<Error>& problem = problem_ ? problem_ : send_problem_;
+  const std::optional<Error>& problem = this->problem();
   return outbox::explain_wait(round_, payment) + (problem ? "; " + problem->text : "");
 }
 
 Result<std::string> Outbox::receipt(const Hash& transaction) {
-  if (std::ranges::count(receipts_, transaction, &Receipt::transaction) == 0 && node_)
-    receipts_ = node_->receipts({&transaction, 1});
-  const auto found = std::ranges::find(receipts_, transaction, &Receipt::transaction);
-  if (found != receipts_.end()) return found->json;
+  const auto found = node_ ? node_->receipts({&transaction, 1}) : std::vector<Receipt>();
+  if (!found.empty() && found.front().transaction == transaction) return found.front().json;
   return fail(Code::not_found, "the node did not return the receipt of {}", to_hex0x(transaction));
 }
 

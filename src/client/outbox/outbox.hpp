@@ -11,29 +11,23 @@
 
 namespace hanse::outbox {
 
-// Returns one result per draft. bad_request rejects the payment. After any other error, it is signed again later.
+// Returns one result per draft. After bad_request, the payment is not sent. After any other error, it is signed later.
 using Sign = std::function<std::vector<Result<Bytes>>(std::span<const Draft>)>;
 
-// Returns different bytes each time, so that equal payments never share a receipt. A device may sign deterministically,
-// so its Ethereum transactions get a random access list, and kDeviceMarkerGas more gas to pay for that.
-Result<Bytes> sign_uniquely(const KeyPair& key, const Transaction& tx);
-inline constexpr std::uint64_t kDeviceMarkerGas = 2'400;  // EIP-2930
-
-inline constexpr std::uint64_t kRetentionDays = 90;
+Result<Bytes> sign_draft(const KeyPair& key, const Draft& draft);
 
 struct Options {
   std::string directory;  // It has a subdirectory per chain. If it is empty, the outbox is kept in memory.
   Address account;
   std::vector<Connect> nodes;
   Sign sign = {};
-  std::uint64_t retention_days = kRetentionDays;
   bool creates_file = true;            // Otherwise a missing file is an empty outbox in memory.
-  std::function<TimeMs()> clock = {};  // The default is the wall clock.
+  std::function<TimeMs()> clock = {};  // It only paces retries. The default is the steady clock.
 };
 
 struct Added {
   Payment payment;
-  bool is_new = false;
+  Hash content;  // Pass it to check_content() with the final payment.
 };
 
 class Outbox {
@@ -43,12 +37,15 @@ class Outbox {
 
   // Fails with not_supported if an ID could be forgotten by using another node of the same chain.
   Result<void> check_can_keep_ids() const;
-  // Stores the new payments, which need an ID, a digest and a call, and returns the known ones as they are now. One
-  // whose ID is known with another digest fails with in_use.
+  // Queues payments, which need an ID, a digest and a call, and returns the known ones as they are now. One whose ID is
+  // known with another digest fails with in_use.
   Result<std::vector<Result<Added>>> add(std::vector<Payment> payments);
-  Result<void> cancel(const std::string& id);
-  // Cancels a payment only if no node can have it, and returns true if it did.
-  Result<bool> withdraw(const std::string& id);
+  // Also cancels an ID that has not been used.
+  Result<void> cancel(const std::string& id, const std::string& caller = {});
+  // Takes a payment out of the queue if it was never signed, and returns true if it did.
+  Result<bool> withdraw(const std::string& id, const Error& cause);
+  // Asks the ledger unless this outbox has the payment in its queue, or knows its outcome.
+  Lookup find(const std::string& id);
   Result<std::vector<Payment>> pending();
   Store& store() { return *store_; }
 
@@ -56,9 +53,8 @@ class Outbox {
   // progress; otherwise the caller should pause. A node's error is kept as problem(), and the next round uses the next
   // node. Errors: those of the store and the key.
   Result<bool> advance(const std::optional<std::string>& only_id = {});
-  const std::optional<Error>& problem() const { return problem_; }  // of the last round
-  // Returns true if the last round, or the last attempt to send, has failed.
-  bool is_failing() const { return problem_ || send_problem_; }
+  // Returns the error of the last round, or of the last attempt to send.
+  const std::optional<Error>& problem() const { return problem_ ? problem_ : send_problem_; }
   std::size_t node_index() const { return node_index_; }  // in Options::nodes
   std::string explain_wait(const Payment& payment) const;
   // Counts the payments that were signed again, because another writer had used their nonce or they had expired.
@@ -74,10 +70,13 @@ class Outbox {
   Result<void> begin_round();
   void switch_node(Error problem);
   Result<void> update(const std::function<void(OpenPayments&)>& change);
-  Result<void> learn_outcomes();
-  Result<void> search_blocks();
+  Result<void> add_one(OpenPayments& open, Payment request, Result<Added>& result);
+  Lookup find_in_ledger(const std::string& id);
+  Result<void> read_records();
+  Result<void> read_receipts();
+  std::vector<std::pair<std::string, Estimate>> estimate();
   Result<void> sign_and_send();
-  Result<void> sign_drafts(OpenPayments& open);
+  Result<void> sign_drafts(OpenPayments& open, std::vector<Sending>& sendings);
   Result<void> apply_deliveries(std::span<const Sending> sendings, std::span<const Delivery> deliveries);
   Result<void> apply_receipts(std::vector<Receipt> receipts);
 
@@ -86,12 +85,12 @@ class Outbox {
   std::unique_ptr<Store> store_;
   std::unique_ptr<Node> node_;
   std::size_t node_index_ = 0;
-  bool is_new_node_ = false;
   Round round_;
   bool has_progressed_ = false;  // in this round
-  TimeMs progress_ms_ = 0;
+  TimeMs progress_ms_ = 0;       // when the chain last moved for this account, or nothing waited for it
+  TimeMs resend_ms_ = 0;
   std::optional<Error> problem_, send_problem_;
-  std::vector<Receipt> receipts_;  // the last that were found
+  std::set<std::string> slow_ids_;  // Their estimates have timed out.
   std::uint64_t displaced_count_ = 0;
 };
 

@@ -18,6 +18,7 @@ FUZZ_TARGET(outbox_responses, .per_byte = 256) {
   const std::string json(as_text(input));
   const auto receipt = read_receipt(TransactionKind::web3, json);
   CHECK(!receipt || receipt->block_number >= 0);
+  if (const auto payment = read_payment("a", json).value_or(std::nullopt)) CHECK(is_final(payment->state));
   const auto hashes = read_block_transactions(json, 1);
   CHECK(!hashes || hashes->size() * 2 * Hash::kSize <= json.size());
 }

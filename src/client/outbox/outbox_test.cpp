@@ -1,186 +1,83 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// Runs real outboxes, files and signatures against a model of a chain whose nodes lag, lose messages and deliver them
-// late. All payments are equal, and two directories share one key.
+// Runs real outboxes, files and signatures against model_chain.hpp. All payments are equal, and use one key.
 #include "client/outbox/outbox.hpp"
 
 #include <gtest/gtest.h>
+#include <sqlite3.h>
 
-#include "base/prng.hpp"
 #include "base/temporary_folder.hpp"
+#include "client/outbox/model_chain.hpp"
 #include "client/outbox/responses.hpp"
 #include "protocol/ports/dropped_message.hpp"
 
 namespace hanse::outbox {
 namespace {
 
-struct Crash {};
+namespace fs = std::filesystem;
 
-struct ModelChain {
-  ModelChain(TransactionKind kind, std::uint64_t seed) : network{.kind = kind, .chain_id = 1}, prng(seed) {
-    network.chain_text = "chain";
-    network.group_text = "group";
-  }
-
-  BlockNumber head() const { return std::ssize(blocks) - 1; }
-  bool is_web3() const { return network.kind == TransactionKind::web3; }
-  std::string slot_of(const Transaction& tx) const { return is_web3() ? std::to_string(tx.nonce) : tx.nonce_text; }
-  bool has_fault(std::uint64_t one_in) { return has_faults && prng.chance(1, one_in); }
-
-  void mine() {
-    std::vector<Hash>& block = blocks.emplace_back();
-    std::uint64_t nonce = nonces.back();
-    const auto execute = [&](const Transaction& tx) {
-      if (!used_slots.insert(slot_of(tx)).second) return;
-      block.push_back(tx.hash);
-      receipts[tx.hash] = {tx.hash, tx.sender, true, head()};
-      if (tx.to != tx.sender) paid.insert(tx.hash);
-    };
-    for (; is_web3() && pool.contains(std::to_string(nonce)); ++nonce) execute(pool.at(std::to_string(nonce)));
-    for (const auto& [slot, tx] : pool)
-      if (!is_web3() && tx.block_limit >= head()) execute(tx);
-    std::erase_if(pool, [&](const auto& one) { return !is_web3() || one.second.nonce < nonce; });
-    nonces.push_back(nonce);
-  }
-
-  // Runs around each request.
-  void disturb() {
-    if (has_fault(6)) mine();
-    if (has_fault(25)) pool.clear();
-    if (has_fault(40)) is_frozen = !is_frozen;
-    if (has_fault(150))
-      for (int i = 0; i < 300; ++i) mine();
-    if (!delayed.empty() && has_fault(8)) {
-      const Transaction& tx = delayed[prng.below(delayed.size())];
-      pool[slot_of(tx)] = tx;
-    }
-    if (has_fault(15) && run_another) std::exchange(run_another, {})();
-    if (has_fault(60)) throw Crash();
-  }
-
-  Network network;
-  Prng prng;
-  bool has_faults = true, is_frozen = false;
-  int rejections_left = 0;
-  std::vector<std::vector<Hash>> blocks{1};
-  std::vector<std::uint64_t> nonces{0};  // after each block
-  std::map<std::string, Transaction> pool;
-  std::vector<Transaction> delayed;  // Every transaction that was not rejected can arrive at any time.
-  std::set<std::string> used_slots;
-  std::map<Hash, Receipt> receipts;
-  std::set<Hash> paid;
-  std::function<void()> run_another;  // a round of another process
-};
-
-// Each request is answered as of its own block, as behind a load balancer.
-class ModelNode final : public Node {
- public:
-  explicit ModelNode(ModelChain& chain) : chain_(chain) {}
-
-  const Network& network() const override { return chain_.network; }
-  Result<ChainIdentity> identify() override { return ChainIdentity(); }
-
-  Result<Status> status(const Address& /*account*/) override {
-    if (chain_.has_fault(15)) return fail(Code::unreachable, "lost");
-    Status status{.head = visible_head(), .chain_id = 1};
-    if (!chain_.is_web3()) return status;
-    status.nonce = chain_.nonces.at(visible_head());
-    for (status.pending_nonce = status.nonce; chain_.pool.contains(std::to_string(status.pending_nonce));)
-      ++status.pending_nonce;
-    return status;
-  }
-
-  Result<std::uint64_t> nonce_at(const Address& /*account*/, BlockNumber number) override {
-    if (number > visible_head()) return fail(Code::not_found, "no such block");
-    return chain_.nonces.at(number);
-  }
-
-  std::vector<Estimate> estimate(const Address& /*account*/, std::span<const Call> calls) override {
-    return {calls.size(),
-            Estimate{.verdict = chain_.has_fault(20) ? Verdict::rejected : Verdict::accepted, .gas = 21'000}};
-  }
-
-  std::vector<Delivery> send(std::span<const Bytes> transactions) override {
-    std::vector<Delivery> deliveries;
-    for (const Bytes& bytes : transactions) {
-      const bool is_rejected = chain_.is_frozen || chain_.rejections_left-- > 0;
-      if (is_rejected || chain_.has_fault(12)) {
-        deliveries.push_back({is_rejected ? Verdict::rejected : Verdict::deferred, {Code::sender_frozen, "no"}});
-        continue;
-      }
-      const Transaction tx = decode_transaction(Suite::standard, chain_.network.kind, bytes).value();
-      chain_.delayed.push_back(tx);
-      if (!chain_.has_fault(5)) chain_.pool[chain_.slot_of(tx)] = tx;
-      deliveries.push_back({chain_.has_fault(4) ? Verdict::unknown : Verdict::accepted});
-    }
-    chain_.disturb();
-    return deliveries;
-  }
-
-  std::vector<Receipt> receipts(std::span<const Hash> transactions) override {
-    const BlockNumber head = visible_head();
-    std::vector<Receipt> found;
-    for (const Hash& hash : transactions)
-      if (chain_.receipts.contains(hash) && chain_.receipts.at(hash).block_number <= head && !chain_.has_fault(3))
-        found.push_back(chain_.receipts.at(hash));
-    return found;
-  }
-
-  Result<std::vector<Hash>> transactions_in(BlockNumber first, BlockNumber last) override {
-    if (last > visible_head()) return fail(Code::not_found, "no such block");
-    std::vector<Hash> hashes;
-    for (; first <= last; ++first) std::ranges::copy(chain_.blocks.at(first), std::back_inserter(hashes));
-    return hashes;
-  }
-
- private:
-  BlockNumber visible_head() {
-    chain_.disturb();
-    const auto lag = static_cast<BlockNumber>(chain_.has_fault(3) ? chain_.prng.below(4) : 0);
-    return std::max<BlockNumber>(chain_.head() - lag, 0);
-  }
-
-  ModelChain& chain_;
-};
-
+// Two processes share each directory. Without payment IDs in the ledger, each directory has its own IDs.
 struct World {
-  static constexpr std::size_t kDirectoryCount = 2, kProcessCount = 4;
+  static constexpr std::size_t kDirectoryCount = 3, kProcessCount = 2 * kDirectoryCount;
 
-  World(TransactionKind kind, std::uint64_t seed) : chain(kind, seed) {}
+  World(TransactionKind kind, std::uint64_t seed, bool has_ids) : chain(kind, seed, has_ids) {}
+
+  fs::path directory_of(std::size_t index) const { return root.path() / std::to_string(index % kDirectoryCount); }
 
   Outbox& process(std::size_t index) {
     auto& slot = processes.at(index);
     if (slot) return *slot;
-    Options options{directory.path() / std::to_string(index % kDirectoryCount), address_of(key.suite, key.public_key)};
+    Options options{directory_of(index), address_of(key.suite, key.public_key)};
     options.nodes = {[this]() -> Result<std::unique_ptr<Node>> { return std::make_unique<ModelNode>(chain); }};
     options.clock = [this] { return now_ms; };
     options.sign = [this](std::span<const Draft> drafts) {
       std::vector<Result<Bytes>> results;
-      for (const Draft& draft : drafts) results.push_back(sign_uniquely(key, draft.tx));
+      for (const Draft& draft : drafts) results.push_back(sign_draft(key, draft));
       return results;
     };
-    return slot.emplace(Outbox::open(std::move(options)).value());
+    slot.emplace(Outbox::open(std::move(options)).value());
+    return *slot;
   }
 
-  Result<Added> add(std::size_t index, const std::string& id, std::uint64_t value = 1) {
-    Payment payment{.id = id, .call = {.to = Address{{7}}, .value = U256(value)}};
+  Result<Added> add(std::size_t index, const std::string& id, std::uint64_t value = 1,
+                    std::optional<std::uint64_t> nonce = {}) {
+    Payment payment{.id = id, .call = {.to = Address{{7}}, .value = U256(value), .nonce = nonce}};
     payment.digest = digest_of(payment.call);
-    ids.emplace(index % kDirectoryCount, id);
+    ids.emplace(id, index % kDirectoryCount);
     return process(index).add({payment}).value().front();
   }
 
+  // A final status must never change, whichever process reports it.
   void advance(std::size_t index, const std::optional<std::string>& only_id = {}) {
     now_ms += static_cast<TimeMs>(chain.prng.below(900));
     try {
       EXPECT_TRUE(process(index).advance(only_id));
+      for (const auto& [id, payment] : process(index).store().finished()) {
+        unsent_count += payment.state == State::not_sent;
+        if (!is_final(payment.state)) continue;
+        const auto outcome = std::pair(payment.state, payment.transaction);
+        EXPECT_EQ(outcomes.emplace(id, outcome).first->second, outcome) << id;
+      }
     } catch (const Crash&) {
       processes.at(index).reset();
     }
   }
 
+  // Takes a backup of a directory, and replaces the directory with the previous backup, or with nothing.
+  void lose_disk(std::size_t index) {
+    process(index);
+    for (const std::size_t user : {index, index + kDirectoryCount}) processes.at(user % kProcessCount).reset();
+    const fs::path live = directory_of(index), backup = live.string() + ".backup", next = live.string() + ".next";
+    fs::rename(live, next);
+    if (fs::exists(backup)) fs::rename(backup, live);
+    fs::rename(next, backup);
+  }
+
   void take_random_step() {
     const std::size_t index = chain.prng.below(kProcessCount);
-    const std::string id = std::to_string(ids.size() / 2 + chain.prng.below(4));
+    std::string id = std::to_string(step_count++ / 3 + chain.prng.below(4));
+    if (!chain.has_ids) id += fmt::format("/{}", index % kDirectoryCount);
+    if (chain.has_ids && chain.prng.chance(1, 12)) lose_disk(index);
     if (chain.prng.chance(1, 2)) ASSERT_TRUE(add(index, id));
     if (chain.prng.chance(1, 6)) ASSERT_TRUE(process(index).cancel(id));
     chain.run_another = [this, index] { advance((index + kDirectoryCount) % kProcessCount); };
@@ -188,10 +85,12 @@ struct World {
   }
 
   // Ends the faults, finishes every payment, and then delivers every old transaction once more.
-  void heal() {
+  void heal(bool repeats_requests = false) {
     chain.has_faults = false;
     chain.is_frozen = false;
-    for (int round = 0; round < 40; ++round) {
+    if (repeats_requests)
+      for (const auto& [id, index] : std::map(ids)) ASSERT_TRUE(add(index, id));
+    for (int round = 0; round < 60; ++round) {
       advance(round % kDirectoryCount);
       chain.mine();
     }
@@ -202,70 +101,67 @@ struct World {
   }
 
   Payment payment(std::size_t index, const std::string& id) {
-    return process(index).store().find(id).value().value_or(Payment());
+    return process(index).find(id).value().value_or(Payment());
   }
 
-  const TemporaryFolder directory{"outbox"};
+  const TemporaryFolder root{"outbox"};
   const KeyPair key = KeyPair::generate(Suite::standard);
   ModelChain chain;
   TimeMs now_ms = 1'000'000;
+  std::size_t step_count = 0, unsent_count = 0;
   std::array<std::optional<Outbox>, kProcessCount> processes;
-  std::set<std::pair<std::size_t, std::string>> ids;
+  std::map<std::string, std::size_t> ids;  // with a directory that was asked for it
+  std::map<std::string, std::pair<State, std::optional<Hash>>> outcomes;
 };
 
 TEST(Outbox, TheChainHasEverySuccessfulPaymentOnceAndNoOther) {
-  std::map<State, int> counts;
+  std::map<State, std::size_t> counts;
   for (std::uint64_t seed = 1; seed <= 16; ++seed) {
     SCOPED_TRACE(seed);
-    World world(seed % 4 == 0 ? TransactionKind::native : TransactionKind::web3, seed);
+    World world(seed % 4 == 0 ? TransactionKind::native : TransactionKind::web3, seed, seed <= 8);
     for (int step = 0; step < 100; ++step) world.take_random_step();
-    world.heal();
+    world.heal(true);
     std::vector<Hash> reported;
-    for (const auto& [index, id] : world.ids) {
+    for (const auto& [id, index] : world.ids) {
       const Payment payment = world.payment(index, id);
-      EXPECT_NE(payment.state, State::pending) << id;
+      EXPECT_TRUE(is_final(payment.state)) << id;
       ++counts[payment.state];
       if (payment.state == State::succeeded) reported.push_back(payment.transaction.value_or(Hash()));
     }
+    counts[State::not_sent] += world.unsent_count;
     std::ranges::sort(reported);
     EXPECT_TRUE(std::ranges::equal(reported, world.chain.paid)) << reported.size() << " of " << world.chain.paid.size();
   }
-  for (const State state : {State::succeeded, State::rejected, State::cancelled}) EXPECT_GT(counts[state], 5);
+  for (const State state : {State::succeeded, State::not_sent, State::cancelled}) EXPECT_GT(counts[state], 5U);
 }
 
-struct QuietOutbox : testing::Test {
+struct QuietOutbox : testing::TestWithParam<bool> {
   QuietOutbox() { world.chain.has_faults = false; }
-  World world{TransactionKind::web3, 1};
+  World world{TransactionKind::web3, 1, GetParam()};
 };
+INSTANTIATE_TEST_SUITE_P(WithAndWithoutIds, QuietOutbox, testing::Bool());
 
-TEST_F(QuietOutbox, AnIdKeepsItsContentAndItsFirstOutcome) {
+TEST_P(QuietOutbox, ARejectionDoesNotUseTheIdButABlockDoes) {
   world.chain.is_frozen = true;
-  EXPECT_TRUE(world.add(0, "a").value().is_new);
-  world.advance(0);
-  world.heal();
-  EXPECT_EQ(world.add(2, "a").value().payment.state, State::rejected);
-  EXPECT_EQ(world.add(2, "a", 2).error().code, Code::in_use);
-  EXPECT_TRUE(world.chain.paid.empty());
-}
-
-TEST_F(QuietOutbox, ForgetsAnIdAfterItsRetention) {
-  constexpr TimeMs kDayMs = 86'400'000;
   ASSERT_TRUE(world.add(0, "a"));
+  for (int round = 0; round < 2; ++round) world.advance(0);
+  EXPECT_EQ(world.payment(0, "a").state, State::not_sent);
+  world.heal(true);
+  EXPECT_EQ(world.payment(0, "a").state, State::succeeded);
+  EXPECT_EQ(world.process(0).store().find("a").value().has_value(), !GetParam());
+  const auto other = world.add(3, "a", 2);
   world.heal();
-  world.now_ms += (kRetentionDays - 1) * kDayMs;
-  EXPECT_FALSE(world.add(0, "a").value().is_new);
-  world.now_ms += 2 * kDayMs;
-  ASSERT_TRUE(world.add(0, "b"));
-  EXPECT_TRUE(world.add(0, "a").value().is_new);
+  EXPECT_FALSE(other && check_content(world.payment(3, "a"), other->content));
+  EXPECT_EQ(world.chain.paid.size(), 1U);
 }
 
-TEST_F(QuietOutbox, ACommandNeverSendsAnAbandonedPayment) {
+TEST_P(QuietOutbox, ACommandNeverSendsAnAbandonedPayment) {
   ASSERT_TRUE(world.add(0, "abandoned"));
   world.advance(0, "abandoned");
   world.chain.pool.clear();
-  ASSERT_TRUE(world.add(2, "next"));
+  ASSERT_TRUE(world.add(3, "next"));
   for (int round = 0; round < 30; ++round) {
-    world.advance(2, "next");
+    world.advance(3, "next");
     world.chain.mine();
   }
   EXPECT_EQ(world.payment(0, "next").state, State::succeeded);
@@ -273,26 +169,80 @@ TEST_F(QuietOutbox, ACommandNeverSendsAnAbandonedPayment) {
   EXPECT_EQ(world.chain.paid.size(), 1U);
 }
 
-TEST_F(QuietOutbox, FillsTheGapThatARejectedPaymentLeaves) {
-  for (const char* id : {"rejected", "behind"}) ASSERT_TRUE(world.add(0, id));
-  world.chain.rejections_left = 1;
+TEST_P(QuietOutbox, FillsTheGapThatARejectedPaymentLeaves) {
+  ASSERT_TRUE(world.add(0, "rejected", 5));
+  ASSERT_TRUE(world.add(0, "behind"));
+  world.chain.rejected_value = 5;
   world.heal();
-  EXPECT_EQ(world.payment(0, "rejected").state, State::rejected);
+  EXPECT_EQ(world.payment(0, "rejected").state, State::not_sent);
   EXPECT_EQ(world.payment(0, "behind").state, State::succeeded);
 }
 
-TEST(Outbox, ACancelledPaymentCannotArriveLate) {
+TEST_P(QuietOutbox, SignsOnlyWhatTheBalanceCovers) {
+  world.chain.balance = 25;
+  for (const char* id : {"a", "b", "c", "d"}) ASSERT_TRUE(world.add(0, id, 10));
+  ASSERT_TRUE(world.add(0, "free", 0));
+  world.advance(0);
+  EXPECT_EQ(world.chain.pool.size(), 3U);
+  world.chain.balance = 5;
+  world.heal();
+  EXPECT_EQ(world.payment(0, "d").failure.value_or(Failure()).code, Code::insufficient_funds);
+  EXPECT_EQ(world.chain.paid.size(), 3U);
+}
+
+TEST_P(QuietOutbox, SlowEstimatesDelayOnlyTheirOwnKind) {
+  world.chain.on_estimate = [this](const Transaction& call) { world.now_ms += call.value.is_zero() ? 0 : 100; };
+  for (int i = 0; i < 100; ++i) ASSERT_TRUE(world.add(0, std::to_string(i)));
+  ASSERT_TRUE(world.add(0, "quick", 0));
+  world.advance(0);
+  EXPECT_TRUE(world.payment(0, "quick").slot);
+  EXPECT_LT(world.chain.pool.size(), 10U);
+}
+
+TEST_P(QuietOutbox, AGivenNonceIsUsedExactlyOrNotAtAll) {
+  ASSERT_TRUE(world.add(0, "second", 1, 1));
+  world.heal();
+  EXPECT_EQ(world.payment(0, "second").state, State::pending);
+  ASSERT_TRUE(world.add(0, "first", 1, 0));
+  world.heal();
+  ASSERT_TRUE(world.add(0, "late", 1, 1));
+  world.heal();
+  EXPECT_EQ(world.payment(0, "late").failure.value_or(Failure()).code, Code::nonce_used);
+  EXPECT_EQ(world.chain.nonces.back(), 2U);
+  EXPECT_EQ(world.chain.paid.size(), 2U);
+}
+
+TEST_P(QuietOutbox, ACancelledPaymentCannotArriveLate) {
   for (const auto kind : {TransactionKind::web3, TransactionKind::native}) {
-    World world(kind, 1);
-    world.chain.has_faults = false;
-    ASSERT_TRUE(world.add(0, "a"));
-    world.advance(0);
-    world.chain.pool.clear();
-    ASSERT_TRUE(world.process(0).cancel("a"));
-    world.heal();
-    EXPECT_EQ(world.payment(0, "a").state, State::cancelled);
-    EXPECT_TRUE(world.chain.paid.empty());
+    World own(kind, 1, GetParam());
+    own.chain.has_faults = false;
+    ASSERT_TRUE(own.add(0, "a"));
+    own.advance(0);
+    own.chain.pool.clear();
+    ASSERT_TRUE(own.process(0).cancel("a"));
+    own.heal();
+    EXPECT_EQ(own.payment(0, "a").state, State::cancelled);
+    EXPECT_TRUE(own.chain.paid.empty());
   }
+}
+
+TEST(Outbox, IdsFromBeforeTheVoteAndFromFormatOneStayUsed) {
+  World world(TransactionKind::web3, 1, false);
+  world.chain.has_faults = false;
+  ASSERT_TRUE(world.add(0, R"("quoted")"));
+  world.heal();
+  ASSERT_TRUE(world.add(0, "signed"));
+  world.advance(0);
+  const std::string path = world.process(0).store().path();
+  world.processes = {};
+  const auto ignore = [](int, std::string_view message) { return fail(Code::io, "{}", message); };
+  ASSERT_TRUE(sqlite::Database::open(path, SQLITE_OPEN_READWRITE, ignore)
+                  ->run("PRAGMA journal_mode = WAL; PRAGMA user_version = 1"));
+  world.chain.has_ids = true;
+  world.ids = {{"quoted", 0}, {"signed", 0}};
+  for (int repeat = 0; repeat < 2; ++repeat) world.heal(true);
+  EXPECT_EQ(world.payment(0, "quoted").state, State::succeeded);
+  EXPECT_EQ(world.chain.paid.size(), 2U);
 }
 
 TEST(SendErrors, OnlyAKnownRejectionProvesThatTheNodeLacksTheTransaction) {
@@ -309,9 +259,9 @@ TEST(SendErrors, OnlyAKnownRejectionProvesThatTheNodeLacksTheTransaction) {
       {web3, -32603, "insufficient funds; the transaction was sent to a node", Verdict::unknown},
       {web3, -32000, "nonce too low", Verdict::unknown},
       {web3, -32000, "replacement transaction underpriced", Verdict::unknown},
-      {web3, -32000, "txpool is full", Verdict::deferred},
+      {web3, -32000, "txpool is full", Verdict::unknown},
       {web3, -32005, "limit exceeded: the link is overloaded", Verdict::unknown},
-      {web3, -32005, "rate limit exceeded; retry in 1 s", Verdict::deferred},
+      {web3, -32005, "rate limit exceeded; retry in 1 s", Verdict::unknown},
       {web3, 4100, "access denied", Verdict::rejected},
       {web3, 0, "connection reset", Verdict::unknown},
       {native, 10015, "InsufficientFunds", Verdict::rejected},

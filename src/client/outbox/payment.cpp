@@ -2,7 +2,7 @@
 // Copyright the Hanse authors
 #include "client/outbox/payment.hpp"
 
-#include <algorithm>
+#include <array>
 
 #include "codec/json_writer.hpp"
 #include "codec/tars.hpp"
@@ -14,24 +14,22 @@ Hash digest_of(const Call& call) {
   return sha256(tars::encode(Call{.to = call.to, .value = call.value, .input = call.input, .path = call.path}));
 }
 
-Result<void> check_id(std::string_view id) {
-  constexpr std::size_t kIdSizeMax = 128;
-  const auto is_printable = [](char c) { return c >= ' ' && c <= '~'; };
-  if (!id.empty() && id.size() <= kIdSizeMax && std::ranges::all_of(id, is_printable)) return {};
-  return fail(Code::bad_request, "a payment ID must have 1 to {} printable ASCII characters", kIdSizeMax);
+Result<void> check_content(const Payment& payment, const Hash& content) {
+  if (payment.content.is_zero() || payment.content == content || payment.state == State::cancelled) return {};
+  return fail(Code::in_use, "the ID {} was already used for another payment", payment.id);
 }
 
 std::string random_id() { return "auto-" + random_token(12); }
 
 Result<Payment> decode_payment(BytesView stored) {
   auto payment = tars::decode<Payment>(stored);
-  if (payment && payment->state <= State::cancelled && (!payment->slot || !payment->slot->attempts.empty()))
+  if (payment && payment->state <= State::not_sent && (!payment->slot || !payment->slot->attempts.empty()))
     return payment;
   return fail(Code::corrupt, "a stored payment is damaged");
 }
 
 std::string_view name_of(State state) {
-  constexpr std::array kNames{"pending", "succeeded", "reverted", "rejected", "cancelled"};
+  constexpr std::array kNames{"pending", "succeeded", "reverted", "rejected", "cancelled", "expired", "not_sent"};
   return kNames.at(std::to_underlying(state));
 }
 

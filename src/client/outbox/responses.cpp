@@ -42,6 +42,11 @@ Result<std::uint64_t> number_at(const element& root, std::string_view path) {
   return amount.limbs[0];
 }
 
+Failure revert_failure(std::string_view reason, std::string_view data) {
+  return {Code::execution_reverted, std::string(reason.empty() ? "execution reverted" : reason),
+          fmt::format(R"("{}")", to_hex0x(from_hex(data).value_or(Bytes())))};
+}
+
 struct KnownError {
   std::string_view heading;  // Ethereum's errors share one code, so clients must match the start of geth's messages.
   Verdict verdict;
@@ -54,8 +59,10 @@ constexpr KnownError kKnownErrors[] = {
     {"already known", Verdict::accepted, Code::already_in_chain},
     {"nonce too low", Verdict::unknown, Code::nonce_used},
     {"replacement transaction underpriced", Verdict::unknown, Code::nonce_used},
-    {"txpool is full", Verdict::deferred, Code::pool_full},
-    {"nonce too high", Verdict::deferred, Code::nonce_too_high},
+    {"duplicate payment", Verdict::unknown, Code::duplicate_payment},
+    {"txpool is full", Verdict::unknown, Code::pool_full},
+    {"nonce too high", Verdict::unknown, Code::nonce_too_high},
+    {"limit exceeded", Verdict::unknown, Code::rate_limited},
     {"access denied", Verdict::rejected, Code::refused},
     {"insufficient funds", Verdict::rejected, Code::insufficient_funds},
     {"exceeds block gas limit", Verdict::rejected, Code::gas_limit_too_high},
@@ -106,7 +113,32 @@ Result<Receipt> read_receipt(TransactionKind kind, const Result<std::string>& js
   receipt.block_number = static_cast<BlockNumber>(TRY(number_at(root, "/blockNumber")));
   if (const auto contract = fixed_from_hex<Address::kSize>(text_at(root, "/contractAddress")))
     receipt.contract = *contract;
+  const bool is_web3 = kind == TransactionKind::web3;
+  if (!receipt.is_success)
+    receipt.failure = revert_failure(text_at(root, is_web3 ? "/failureReason" : "/message"),
+                                     text_at(root, is_web3 ? "/revertReason" : "/output"));
   return receipt;
+}
+
+Lookup read_payment(const std::string& id, const Result<std::string>& json) {
+  constexpr std::int32_t kNotCurrent = -32002;
+  if (!json && json.error().cause == Cause::unknown_method) return fail(Code::not_supported, "{}", json.error().text);
+  if (!json && json.error().rpc_code == kNotCurrent) return fail(Code::not_current, "{}", json.error().text);
+  if (json == "null") return std::nullopt;
+  const element root = TRY(parse_result(json));
+  Payment payment{.id = id};
+  for (const State state : {State::succeeded, State::reverted, State::cancelled, State::expired})
+    if (text_at(root, "/status") == name_of(state)) payment.state = state;
+  if (!is_final(payment.state) || text_at(root, "/id") != id)
+    return fail(Code::bad_encoding, "the node did not return the outcome of payment {}", id);
+  payment.transaction = TRY(fixed_from_hex<Hash::kSize>(text_at(root, "/transactionHash")));
+  payment.content = TRY(fixed_from_hex<Hash::kSize>(text_at(root, "/digest")));
+  payment.block_number = static_cast<BlockNumber>(TRY(number_at(root, "/blockNumber")));
+  if (const auto contract = fixed_from_hex<Address::kSize>(text_at(root, "/contractAddress")))
+    payment.contract = *contract;
+  if (payment.state == State::reverted)
+    payment.failure = revert_failure(text_at(root, "/reason"), text_at(root, "/revertData"));
+  return payment;
 }
 
 Result<std::vector<Hash>> read_block_transactions(const Result<std::string>& json, BlockNumber number) {
@@ -134,7 +166,6 @@ Delivery classify_send_error(TransactionKind kind, const Response& response) {
   if (error.text.contains(kDroppedFromPool)) return delivery;
   if (const auto* known = std::ranges::find_if(kKnownErrors, is); known != std::end(kKnownErrors))
     return {known->verdict, {known->code, error.text, response.error_data}};
-  if (error.code == Code::rate_limited || sdk::retry_after(error)) delivery.verdict = Verdict::deferred;
   if (sdk::is_access_error(error) || error.cause == Cause::unknown_method ||
       is_status(TransactionStatus::account_frozen) || is_status(TransactionStatus::account_abolished) ||
       is_status(TransactionStatus::out_of_gas))

@@ -17,6 +17,8 @@ Result<U256> read_amount(const Result<std::string>& json, std::string_view path 
 Result<std::uint64_t> read_number(const Result<std::string>& json, std::string_view path = "");
 Result<std::string> read_text(const Result<std::string>& json, std::string_view path);
 Result<Receipt> read_receipt(TransactionKind kind, const Result<std::string>& json);
+// Reads the result of hanse_getPayment. Errors: also those of Node::look_up().
+Lookup read_payment(const std::string& id, const Result<std::string>& json);
 // Fails unless the result is the block with this number.
 Result<std::vector<Hash>> read_block_transactions(const Result<std::string>& json, BlockNumber number);
 

@@ -13,11 +13,27 @@ Hash chain_of(std::string_view state_root, std::uint64_t time_s, std::string_vie
   return sha256(as_bytes(fmt::format("{} {} {}", state_root, time_s, miner)));
 }
 
+// Only a current node says that an ID is unused, or that its group has none. So a lookup of any ID tells both.
+constexpr char kProbeId[] = "hanse-probe";
+
+Result<bool> has_ids(const Response& probe) {
+  const Lookup found = read_payment(kProbeId, probe.result);
+  if (!found && found.error().code != Code::not_supported) return pass(found);
+  return found.has_value();
+}
+
 class RpcNode : public Node {
  public:
   RpcNode(Transport transport, Network network) : transport_(std::move(transport)), network_(std::move(network)) {}
 
   const Network& network() const override { return network_; }
+
+  std::vector<Lookup> look_up(const Address& account, std::span<const std::string> ids) override {
+    std::vector<Lookup> found;
+    for (const Response& response : ask_each(ids, [&](const std::string& id) { return payment_request(account, id); }))
+      found.push_back(read_payment(ids[found.size()], response.result));
+    return found;
+  }
 
   std::vector<Delivery> send(std::span<const Bytes> transactions) override {
     std::vector<Delivery> deliveries;
@@ -49,6 +65,7 @@ class RpcNode : public Node {
 
  protected:
   virtual Request send_request(const Bytes& transaction) const = 0;
+  virtual Request payment_request(const Address& account, const std::string& id) const = 0;
   virtual Request receipt_request(const Hash& hash) const = 0;
   virtual Request block_request(BlockNumber number) const = 0;
 
@@ -85,9 +102,14 @@ class Web3Node final : public RpcNode {
   }
 
   Result<Status> status(const Address& account) override {
-    const std::array requests{Request{"eth_blockNumber", "[]"}, nonce_request(account, "latest"),
-                              nonce_request(account, "pending"), Request{"eth_gasPrice", "[]"},
-                              Request{"eth_chainId", "[]"}};
+    const std::array requests{
+        Request{"eth_blockNumber", "[]"},
+        nonce_request(account, "latest"),
+        nonce_request(account, "pending"),
+        Request{"eth_gasPrice", "[]"},
+        Request{"eth_chainId", "[]"},
+        Request{"eth_getBalance", JsonWriter().begin_array().hex(account).text("latest").end_array().take()},
+        payment_request(account, kProbeId)};
     const auto responses = ask_each(requests, std::identity());
     Status status;
     status.head = static_cast<BlockNumber>(TRY(read_number(responses[0].result)));
@@ -95,6 +117,8 @@ class Web3Node final : public RpcNode {
     status.pending_nonce = std::max(status.nonce, TRY(read_number(responses[2].result)));
     status.gas_price = TRY(read_amount(responses[3].result));
     status.chain_id = TRY(read_amount(responses[4].result)).limbs[0];
+    status.balance = TRY(read_amount(responses[5].result));
+    status.has_ids = TRY(has_ids(responses[6]));
     return status;
   }
 
@@ -102,13 +126,18 @@ class Web3Node final : public RpcNode {
     return read_number(ask(nonce_request(account, fmt::format("{:#x}", number))));
   }
 
-  std::vector<Estimate> estimate(const Address& account, std::span<const Call> calls) override {
-    const auto request_of = [&](const Call& call) {
+  std::vector<Estimate> estimate(std::span<const Transaction> calls) override {
+    const auto request_of = [](const Transaction& call) {
       JsonWriter json;
-      json.begin_array().begin_object().key("from").hex(account).key("data").hex(call.input);
+      json.begin_array().begin_object().key("from").hex(call.sender).key("data").hex(call.input);
       if (call.to) json.key("to").hex(*call.to);
-      if (!call.value.is_zero()) json.key("value").quantity(call.value);
-      return Request{"eth_estimateGas", json.end_object().end_array().take()};
+      json.key("value").quantity(call.value).key("accessList").begin_array();
+      for (const auto& [address, slots] : call.access_list) {
+        json.begin_object().key("address").hex(address).key("storageKeys").begin_array();
+        for (const Hash& slot : slots) json.hex(slot);
+        json.end_array().end_object();
+      }
+      return Request{"eth_estimateGas", json.end_array().end_object().end_array().take()};
     };
     std::vector<Estimate> estimates;
     for (const Response& response : ask_each(calls, request_of)) {
@@ -119,9 +148,12 @@ class Web3Node final : public RpcNode {
         continue;
       }
       const Error& error = gas.error();
-      const bool is_final = error.rpc_code != 0 && error.rpc_code != kLimitExceeded && error.rpc_code != kInternalError;
-      estimates.push_back(
-          {is_final ? Verdict::rejected : Verdict::deferred, {error.code, error.text, response.error_data}});
+      const Code known = classify_send_error(TransactionKind::web3, {pass(gas)}).failure.code;
+      const bool is_temporary = error.rpc_code == 0 || error.rpc_code == kLimitExceeded ||
+                                error.rpc_code == kInternalError || known == Code::rate_limited ||
+                                known == Code::duplicate_payment;
+      estimates.push_back(is_temporary ? Estimate{Verdict::unknown, {known, error.text}}
+                                       : Estimate{Verdict::rejected, {error.code, error.text, response.error_data}});
     }
     return estimates;
   }
@@ -132,6 +164,9 @@ class Web3Node final : public RpcNode {
   }
   Request send_request(const Bytes& transaction) const override {
     return {"eth_sendRawTransaction", JsonWriter().begin_array().hex(transaction).end_array().take()};
+  }
+  Request payment_request(const Address& account, const std::string& id) const override {
+    return {"hanse_getPayment", JsonWriter().begin_array().hex(account).text(id).end_array().take()};
   }
   Request receipt_request(const Hash& hash) const override {
     return {"eth_getTransactionReceipt", JsonWriter().begin_array().hex(hash).end_array().take()};
@@ -155,20 +190,24 @@ class NativeNode final : public RpcNode {
     return ChainIdentity{chain_of(state_root, time_ms / 1000, to_hex0x(miner)), sha256(as_bytes("native " + hash))};
   }
 
-  Result<Status> status(const Address& /*account*/) override {
-    return Status{static_cast<BlockNumber>(TRY(read_number(ask({"getBlockNumber", params().end_array().take()}))))};
+  Result<Status> status(const Address& account) override {
+    const std::array requests{Request{"getBlockNumber", params().end_array().take()},
+                              payment_request(account, kProbeId)};
+    const auto responses = ask_each(requests, std::identity());
+    return Status{.head = static_cast<BlockNumber>(TRY(read_number(responses[0].result))),
+                  .has_ids = TRY(has_ids(responses[1]))};
   }
 
   Result<std::uint64_t> nonce_at(const Address& /*account*/, BlockNumber /*number*/) override {
     return fail(Code::not_supported, "FISCO BCOS transactions do not use the account's nonce");
   }
 
-  std::vector<Estimate> estimate(const Address& /*account*/, std::span<const Call> calls) override {
+  std::vector<Estimate> estimate(std::span<const Transaction> calls) override {
     constexpr std::uint64_t kUsualGasLimit = 300'000'000;  // FISCO BCOS clients send this limit.
     const auto limit =
         read_number(ask({"getSystemConfigByKey", params().text("tx_gas_limit").end_array().take()}), "/value");
     const Estimate one = limit ? Estimate{.verdict = Verdict::accepted, .gas = std::min(*limit, kUsualGasLimit)}
-                               : Estimate{Verdict::deferred, {limit.error().code, limit.error().text}};
+                               : Estimate{Verdict::unknown, {limit.error().code, limit.error().text}};
     return {calls.size(), one};
   }
 
@@ -176,6 +215,10 @@ class NativeNode final : public RpcNode {
   JsonWriter params() const { return JsonWriter().begin_array().text(network().group_text).text(""); }
   Request send_request(const Bytes& transaction) const override {
     return {"sendTransaction", params().hex(transaction).boolean(false).end_array().take()};
+  }
+  Request payment_request(const Address& account, const std::string& id) const override {
+    return {"getPayment",
+            JsonWriter().begin_array().text(network().group_text).hex(account).text(id).end_array().take()};
   }
   Request receipt_request(const Hash& hash) const override {
     return {"getTransactionReceipt", params().hex(hash).boolean(false).end_array().take()};
@@ -202,8 +245,8 @@ Result<std::unique_ptr<Node>> connect_native(Transport transport, const std::str
 
 Connect connector(const net::ServerUrl& url, const std::string& group, std::uint32_t timeout_ms) {
   return [=] {
-    return group.empty() ? connect_web3(batching_transport(url, timeout_ms))
-                         : connect_native(parallel_transport(url, timeout_ms), group);
+    Transport transport = batching_transport(url, timeout_ms);
+    return group.empty() ? connect_web3(std::move(transport)) : connect_native(std::move(transport), group);
   };
 }
 

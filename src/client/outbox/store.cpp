@@ -6,6 +6,7 @@
 
 #include <filesystem>
 
+#include "base/utc_time.hpp"
 #include "codec/tars.hpp"
 #include "os/directories.hpp"
 #include "os/file_lock.hpp"
@@ -15,8 +16,22 @@
 namespace hanse::outbox {
 namespace {
 
-constexpr std::int64_t kFormat = 1;
+constexpr std::int64_t kFormat = 2;
 constexpr std::chrono::milliseconds kLockTimeout{60'000};
+constexpr char kSchema[] = R"(BEGIN IMMEDIATE;
+  CREATE TABLE payments (id TEXT PRIMARY KEY, network BLOB NOT NULL, finished_ms INTEGER, has_note INTEGER NOT NULL,
+                         payment BLOB NOT NULL);
+  CREATE INDEX by_finish ON payments (finished_ms);
+  CREATE INDEX with_notes ON payments (has_note) WHERE has_note = 1;
+  PRAGMA user_version = 2;
+  COMMIT)";
+constexpr char kSetFormat[] = "PRAGMA user_version = 2";
+
+Result<void> run_once(sqlite::Statement& statement) {
+  const auto done = statement.step();
+  statement.reset();
+  return done ? Result<void>() : pass(done);
+}
 
 // Returns a lock, because SQLite does not wait for another process that is setting up the same file.
 Result<FileDescriptor> prepare_directory(const std::filesystem::path& file) {
@@ -49,29 +64,35 @@ Result<std::unique_ptr<Store>> Store::open(const std::string& path, const Hash& 
   };
   auto store = std::make_unique<Store>();
   store->network_ = network;
-  store->is_durable_ = !path.empty();
+  store->path_ = path;
   store->database_ = TRY(sqlite::Database::open(path.empty() ? ":memory:" : path, SQLITE_OPEN_READWRITE, make_error));
   sqlite3_busy_timeout(store->database_.handle(), static_cast<int>(kLockTimeout.count()));
   const std::int64_t format = TRY(store->query_number("PRAGMA user_version"));
   if (format > kFormat) return fail(Code::newer_data, "the outbox {} was written by a later version of Hanse", path);
-  TRY(store->database_.run("PRAGMA journal_mode = WAL; PRAGMA synchronous = FULL"));
-  if (format == 0) TRY(store->create_tables());
+  if (!sqlite::use_rollback_journal(store->database_.handle()))
+    return fail(Code::io, "cannot use the outbox {}: {}", path, sqlite3_errmsg(store->database_.handle()));
+  if (format == 0) TRY(store->database_.run(kSchema));
+  store->delete_ = TRY(store->database_.prepare("DELETE FROM payments WHERE id = ?"));
   store->find_ = TRY(store->database_.prepare("SELECT payment FROM payments WHERE id = ?"));
   store->save_ = TRY(store->database_.prepare(
       "INSERT INTO payments VALUES (?, ?, ?, ?, ?) ON CONFLICT (id) DO UPDATE SET network = excluded.network, "
       "finished_ms = excluded.finished_ms, has_note = excluded.has_note, payment = excluded.payment"));
+  if (format == 1) TRY(store->migrate_from_format_1());
   return store;
 }
 
-Result<void> Store::create_tables() {
-  return database_.run(fmt::format(R"(BEGIN IMMEDIATE;
-    CREATE TABLE payments (id TEXT PRIMARY KEY, network BLOB NOT NULL, finished_ms INTEGER, has_note INTEGER NOT NULL,
-                           payment BLOB NOT NULL);
-    CREATE INDEX by_finish ON payments (finished_ms);
-    CREATE INDEX with_notes ON payments (has_note) WHERE has_note = 1;
-    PRAGMA user_version = {};
-    COMMIT)",
-                                   kFormat));
+// Format 1 has rows for gap fillers, and may have other spellings of an ID. If it has two, both rows stay.
+Result<void> Store::migrate_from_format_1() {
+  TRY(database_.run("BEGIN IMMEDIATE; DELETE FROM payments WHERE id >= char(9) AND id < char(10)"));
+  auto odd = TRY(database_.prepare(R"(SELECT payment FROM payments WHERE id GLOB '[" ]*' OR id GLOB '* ')"));
+  for (Payment& payment : TRY(read_payments(odd))) {
+    const auto id = parse_payment_id(payment.id);
+    if (!id || TRY(find(*id))) continue;
+    TRY(save({.id = std::exchange(payment.id, *id), .is_in_ledger = true}));
+    TRY(save(payment));
+  }
+  TRY(database_.run(kSetFormat));
+  return database_.run("COMMIT");
 }
 
 Result<std::int64_t> Store::query_number(std::string_view sql) {
@@ -80,19 +101,20 @@ Result<std::int64_t> Store::query_number(std::string_view sql) {
   return statement.integer(0);
 }
 
-Result<void> Store::update(TimeMs now_ms, const std::function<Result<void>(OpenPayments&)>& change) {
+Result<void> Store::update(const std::function<Result<void>(OpenPayments&)>& change) {
   TRY(database_.run("BEGIN IMMEDIATE"));
-  const auto counts = finished_counts_;
-  auto done = change_and_commit(now_ms, change);
+  auto done = change_and_commit(change);
+  has_failed_ = !done;
   if (done) return done;
   loaded_version_.reset();
   open_ = OpenPayments();
-  finished_counts_ = counts;
+  finished_.clear();
   std::ignore = database_.run("ROLLBACK");  // SQLite may have rolled back already.
   return done;
 }
 
-Result<void> Store::change_and_commit(TimeMs now_ms, const std::function<Result<void>(OpenPayments&)>& change) {
+Result<void> Store::change_and_commit(const std::function<Result<void>(OpenPayments&)>& change) {
+  if (has_failed_) TRY(database_.run(kSetFormat));  // Only a write shows that the disk works again.
   const std::int64_t version = TRY(query_number("PRAGMA data_version"));
   if (version != loaded_version_) {
     auto statement =
@@ -103,23 +125,24 @@ Result<void> Store::change_and_commit(TimeMs now_ms, const std::function<Result<
   }
   TRY(change(open_));
   TRY(open_.save_changes([&](const Payment& payment) {
-    if (!is_gap_filler(payment)) ++finished_counts_.at(std::to_underlying(payment.state));
-    return save(payment, now_ms);
+    if (payment.state != State::pending) finished_[payment.id] = payment;
+    return save(payment);
   }));
   return database_.run("COMMIT");
 }
 
-Result<void> Store::save(const Payment& payment, TimeMs now_ms) {
+Result<void> Store::save(const Payment& payment) {
+  if (payment.is_in_ledger && payment.note.empty()) {
+    delete_.bind_text(payment.id);
+    return run_once(delete_);
+  }
   const Bytes encoded = tars::encode(payment);
   save_.bind_text(payment.id);
-  save_.bind_blob(as_text(network_));
-  payment.state == State::pending ? save_.bind_null() : save_.bind_integer(now_ms);
+  save_.bind_blob(as_text(payment.network));
+  payment.state == State::pending ? save_.bind_null() : save_.bind_integer(wall_clock_ms());
   save_.bind_integer(payment.note.empty() ? 0 : 1);
   save_.bind_blob(as_text(encoded));
-  const auto saved = save_.step();
-  save_.reset();
-  TRY(saved);
-  return {};
+  return run_once(save_);
 }
 
 Result<std::optional<Payment>> Store::find(const std::string& id) {
@@ -135,30 +158,21 @@ Result<std::vector<Payment>> Store::find_with_notes() {
   return read_payments(statement);
 }
 
-Result<void> Store::add_note(const std::string& id, Bytes note, TimeMs now_ms) {
-  return update(now_ms, [&](OpenPayments&) -> Result<void> {
+Result<void> Store::add_note(const std::string& id, Bytes note) {
+  return update([&](OpenPayments&) -> Result<void> {
     if (TRY(find(id))) return {};
-    return save({.id = id, .note = std::move(note), .state = State::cancelled, .network = network_}, now_ms);
+    return save({.id = id, .note = std::move(note), .state = State::cancelled, .network = network_});
   });
 }
 
-Result<void> Store::remove_note(const std::string& id, TimeMs now_ms) {
-  return update(now_ms, [&](OpenPayments& open) -> Result<void> {
-    open.remove_note(id);
+Result<void> Store::remove_note(const std::string& id) {
+  return update([&](OpenPayments& open) -> Result<void> {
+    if (Payment* pending = open.change(id)) pending->note.clear();
     std::optional<Payment> payment = TRY(find(id));
     if (!payment || payment->state == State::pending) return {};
     payment->note.clear();
-    return save(*payment, now_ms);
+    return save(*payment);
   });
-}
-
-Result<void> Store::prune(TimeMs before_ms) {
-  auto statement =
-      TRY(database_.prepare("DELETE FROM payments WHERE rowid IN "
-                            "(SELECT rowid FROM payments WHERE finished_ms < ? AND has_note = 0 LIMIT 2000)"));
-  statement.bind_integer(before_ms);
-  TRY(statement.step());
-  return {};
 }
 
 }  // namespace hanse::outbox

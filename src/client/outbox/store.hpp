@@ -15,37 +15,38 @@ class Store {
   // newer_data.
   static Result<std::unique_ptr<Store>> open(const std::string& path, const Hash& network);
 
-  bool is_durable() const { return is_durable_; }
+  const std::string& path() const { return path_; }
+  bool is_durable() const { return !path_.empty(); }
 
   // Runs `change` on the current open payments, while other processes wait. Its changes are durable when this returns
   // successfully. After an error they may or may not be stored.
-  Result<void> update(TimeMs now_ms, const std::function<Result<void>(OpenPayments&)>& change);
+  Result<void> update(const std::function<Result<void>(OpenPayments&)>& change);
   // Returns the open payments as of the last update.
   const OpenPayments& open_payments() const { return open_; }
-  // Returns how many payments this object has stored in each final state.
-  std::uint64_t finished_count(State state) const { return finished_counts_.at(std::to_underlying(state)); }
+  // The payments that this object has taken out of the queue, until the caller clears them. Their rows may be deleted.
+  std::unordered_map<std::string, Payment>& finished() { return finished_; }
 
   Result<std::optional<Payment>> find(const std::string& id);
   Result<std::vector<Payment>> find_with_notes();  // Oldest first.
   // Keeps a note for a payment that was sent without the outbox. Does nothing if the ID is in use.
-  Result<void> add_note(const std::string& id, Bytes note, TimeMs now_ms);
-  Result<void> remove_note(const std::string& id, TimeMs now_ms);
-  // Deletes some of the payments that finished before this time and have no note.
-  Result<void> prune(TimeMs before_ms);
+  Result<void> add_note(const std::string& id, Bytes note);
+  Result<void> remove_note(const std::string& id);
 
  private:
-  Result<void> create_tables();
+  Result<void> migrate_from_format_1();
   Result<std::int64_t> query_number(std::string_view sql);
-  Result<void> change_and_commit(TimeMs now_ms, const std::function<Result<void>(OpenPayments&)>& change);
-  Result<void> save(const Payment& payment, TimeMs now_ms);
+  Result<void> change_and_commit(const std::function<Result<void>(OpenPayments&)>& change);
+  // Deletes the row instead if the ledger has the payment.
+  Result<void> save(const Payment& payment);
 
+  std::string path_;
   Hash network_;
-  bool is_durable_ = false;
   sqlite::Database database_;
-  sqlite::Statement find_, save_;
+  sqlite::Statement find_, save_, delete_;
   OpenPayments open_;
   std::optional<std::int64_t> loaded_version_;  // SQLite changes it when another connection commits.
-  std::array<std::uint64_t, 5> finished_counts_{};
+  bool has_failed_ = false;
+  std::unordered_map<std::string, Payment> finished_;
 };
 
 }  // namespace hanse::outbox

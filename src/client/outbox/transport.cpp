@@ -4,8 +4,6 @@
 
 #include <simdjson.h>
 
-#include <thread>
-
 #include "access/sdk/client.hpp"
 #include "access/sdk/jsonrpc_text.hpp"
 #include "codec/json_document.hpp"
@@ -64,7 +62,7 @@ class Batcher {
     return requests.first(count);
   }
 
-  // Appends the responses. If the node rejects the batch as a whole, later batches are smaller.
+  // Appends the responses. If the node rejects the batch as a whole, it makes the next one smaller instead.
   Result<void> send_batch(std::span<const Request> batch, std::vector<Response>& responses) {
     JsonWriter json;
     json.begin_array();
@@ -77,7 +75,7 @@ class Batcher {
     simdjson::dom::array items;
     if (!body || parse_document(parser_, *body).get(items) != simdjson::SUCCESS) {
       count_max_ = batch.size() / 2;
-      return fail(Code::bad_encoding, "{} did not answer a batch of {} requests", client_.url(), batch.size());
+      return {};
     }
     const std::size_t first = responses.size();
     responses.resize(first + batch.size(), {fail(Code::bad_encoding, "{} omitted a response", client_.url())});
@@ -97,25 +95,6 @@ class Batcher {
 Transport batching_transport(const net::ServerUrl& url, std::uint32_t timeout_ms) {
   // The copies of the transport share the connection.
   return std::bind_front(&Batcher::send, std::make_shared<Batcher>(url, timeout_ms));
-}
-
-Transport parallel_transport(const net::ServerUrl& url, std::uint32_t timeout_ms) {
-  constexpr std::size_t kConnectionCountMax = 32;
-  // The copies of the transport share the connections.
-  return [=, clients = std::make_shared<std::vector<sdk::JsonRpcClient>>()](std::span<const Request> requests) {
-    const std::size_t count = std::min(requests.size(), kConnectionCountMax);
-    while (clients->size() < count) clients->emplace_back(url, timeout_ms);
-    std::vector<Response> responses(requests.size());
-    const auto send_share = [&](std::size_t share) {
-      for (std::size_t i = share; i < requests.size(); i += count)
-        responses[i] = send_single((*clients)[share], requests[i]);
-    };
-    std::vector<std::jthread> threads;
-    for (std::size_t share = 1; share < count; ++share) threads.emplace_back(send_share, share);
-    send_share(0);
-    threads.clear();
-    return responses;
-  };
 }
 
 }  // namespace hanse::outbox

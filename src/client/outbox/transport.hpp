@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// Sends many JSON-RPC requests to one node at once. A transport serves one thread, and never repeats a request that the
-// node may have processed.
+// Sends many JSON-RPC requests to one node at once. A transport serves one thread.
 #pragma once
 
 #include <functional>
@@ -25,10 +24,7 @@ struct Response {
 // Returns one response per request, in order.
 using Transport = std::function<std::vector<Response>(std::span<const Request>)>;
 
-// For a Web3 port, which accepts batches.
 Transport batching_transport(const net::ServerUrl& url, std::uint32_t timeout_ms);
-// For a FISCO BCOS port, which does not. It uses several connections.
-Transport parallel_transport(const net::ServerUrl& url, std::uint32_t timeout_ms);
 
 inline Result<std::string> call_one(const Transport& transport, const Request& request) {
   return transport({&request, 1}).front().result;

@@ -58,8 +58,9 @@ class NativeGroupClient : public GroupClient {
     const Json receipt = Json::parse(outcome->receipt, nullptr, false);
     const std::int64_t status = number_member(receipt, "status", -1);
     const std::string message = text_member(receipt, "message");
-    outcome->message =
-        message.empty() ? fmt::format("status {}", status) : fmt::format("status {}: {}", status, message);
+    if (receipt.is_object())
+      outcome->message =
+          message.empty() ? fmt::format("status {}", status) : fmt::format("status {}: {}", status, message);
     if (receipt.is_object()) outcome->contract_address = text_member(receipt, "contractAddress");
     outcome->output = from_hex(text_member(receipt, "output")).value_or(Bytes());
     return outcome;

@@ -27,7 +27,6 @@ class Web3GroupClient : public GroupClient {
     estimated.gas_limit_max = UINT64_MAX;
     const auto connect = outbox::connector(client_.rpc().url(), "", sdk::JsonRpcClient::kAnswerWithinMs);
     Outcome outcome = TRY(send_through_outbox(connect, account.key, estimated));
-    outcome.message = "the contract reverted or ran out of gas";
     // What the call returns now says nothing about a transaction that was sent earlier.
     if (order.needs_output)
       outcome.output = traced_output(outcome.transaction_hash).value_or(outcome.is_repeat ? Bytes() : expected);

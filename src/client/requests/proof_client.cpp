@@ -17,6 +17,7 @@
 #include "os/files.hpp"
 #include "protocol/checksum_address.hpp"
 #include "protocol/ethereum/ethereum_header.hpp"
+#include "protocol/payment_id.hpp"
 
 namespace hanse::client {
 namespace {
@@ -49,7 +50,27 @@ Result<nlohmann::json> row_subject(const ProofRequest& request) {
   return nlohmann::json{{"kind", "row"}, {"table", table}, {"row", to_hex0x(row)}};
 }
 
+Result<Bytes> payment_row_of(const ProofRequest& request, Suite suite) {
+  const Address sender = TRY(parse_address(TRY(account_subject(request))["address"].get<std::string>()));
+  return payment_row(sender, payment_key(suite, TRY(parse_payment_id(request.payment_id))));
+}
+
+// A proof names only the hash of an ID, and the absence of a row means nothing in a group without payment IDs.
+Result<void> check_payment(const ProofRequest& request, const proof::Proven& proven) {
+  const auto* fact = std::get_if<proof::ProvenRow>(&proven.fact);
+  const bool is_payment = fact != nullptr && fact->table == kPaymentTable;
+  if (is_payment && !has_payment_ids(proven.config.features) && proven.block.header.number > 0)
+    return fail(Code::not_supported, "the group lacked {} at block {}", kPaymentIdsKey, proven.block.header.number);
+  if (request.payment_id.empty()) return {};
+  if (is_payment && fact->row == TRY(payment_row_of(request, proven.config.suite))) return {};
+  return fail(Code::refused, "the proof is not about this account and payment ID");
+}
+
 Result<nlohmann::json> subject_of(const ProofRequest& request) {
+  if (!request.payment_id.empty()) {
+    const Bytes row = TRY(payment_row_of(request, TRY(connect(request.endpoint))->suite()));
+    return nlohmann::json{{"kind", "row"}, {"table", kPaymentTable}, {"row", to_hex0x(row)}};
+  }
   if (!request.account.empty()) return account_subject(request);
   if (!request.table.empty()) return row_subject(request);
   const std::string typed = request.transaction + request.receipt;
@@ -114,6 +135,7 @@ Result<VerifiedProof> verify_trusted(const ProofRequest& request, const proof::P
   if (!proven) return fail(proven.error(), "invalid proof: {}", printable(proven.error().text));
   if (query != nullptr && !matches_query(*proven, *query))
     return fail(Code::refused, "the node returned a proof that does not match the request; try another node");
+  TRY(check_payment(request, *proven));
   return VerifiedProof{*proven, proof::fingerprint_of(proof.genesis)};
 }
 

@@ -11,7 +11,7 @@ namespace hanse::client {
 struct ProofRequest {
   std::string file, genesis_file, fingerprint;
   Endpoint endpoint;
-  std::string block = "latest", account, table, key, transaction, receipt;
+  std::string block = "latest", account, table, key, transaction, receipt, payment_id;
   std::vector<std::string> slots;
   std::optional<std::uint32_t> event;
   bool is_numeric = false;

@@ -12,6 +12,7 @@
 #include "access/sdk/client.hpp"
 #include "base/hex.hpp"
 #include "client/requests/account_store.hpp"
+#include "client/requests/unseen_payment.hpp"
 #include "os/poll_until.hpp"
 
 namespace hanse::client {
@@ -78,7 +79,8 @@ std::unexpected<Error> unknown_outcome(const Payment& payment, const std::string
               is_durable ? how_to_finish(payment.id) : "Run `hanse chain status DIR` to find the cause");
 }
 
-// With `gives_up_early`, the first failure withdraws a payment that no node has, and is returned as it is.
+// With `gives_up_early`, a failure withdraws a payment that was never signed. A node that has just started needs a
+// moment to become current.
 Result<Payment> drive(Outbox& outbox, const std::string& id, bool gives_up_early) {
   const bool is_durable = outbox.store().is_durable();
   std::optional<InterruptNotice> notice;
@@ -90,38 +92,55 @@ Result<Payment> drive(Outbox& outbox, const std::string& id, bool gives_up_early
   while (true) {
     const auto advanced = outbox.advance(id);
     const std::optional<Error> failure = advanced ? outbox.problem() : advanced.error();
-    if (failure && gives_up_early && outbox.withdraw(id).value_or(false)) return std::unexpected(*failure);
-    auto found = outbox.store().find(id);
-    if (!found) return unknown_outcome(payment, found.error().text, is_durable);
-    payment = found->value_or(payment);
+    failing_since = failure ? std::min(failing_since, Clock::now()) : Clock::time_point::max();
+    const bool is_late = Clock::now() >= deadline || Clock::now() - kFailingMax >= failing_since;
+    if (failure && gives_up_early && (is_late || failure->code != Code::not_current))
+      std::ignore = outbox.withdraw(id, *failure);
+    const auto found = outbox.find(id);
+    if (found) payment = found->value_or(payment);
     if (payment.state != State::pending) return payment;
     if (!advanced) return unknown_outcome(payment, advanced.error().text, is_durable);
-    failing_since = outbox.is_failing() ? std::min(failing_since, Clock::now()) : Clock::time_point::max();
-    if (Clock::now() >= deadline || Clock::now() - kFailingMax >= failing_since)
-      return unknown_outcome(payment, outbox.explain_wait(payment), is_durable);
+    if (is_late) return unknown_outcome(payment, found ? outbox.explain_wait(payment) : found.error().text, is_durable);
     if (!*advanced) std::this_thread::sleep_for(kDefaultPollInterval * (failure ? 10 : 1));
   }
 }
 
-// A command without an ID or a note also works where its outbox cannot be stored, for example on a full disk.
-Result<std::pair<Outbox, outbox::Added>> store_payment(outbox::Options options, const Tracking& tracking,
-                                                       const Payment& payment) {
-  const auto store = [&]() -> Result<std::pair<Outbox, outbox::Added>> {
+struct Queued {
+  Outbox outbox;
+  outbox::Added added;
+  std::optional<UnseenPayment> unseen;
+};
+
+// A command without an ID or a note also works where its outbox cannot be stored, for example on a full disk,
+// unless it may repeat an interrupted one.
+Result<Queued> queue_payment(outbox::Options options, const Tracking& tracking, Payment payment) {
+  const bool is_tracked = !tracking.id.empty() || !tracking.note.empty();
+  std::optional<UnseenPayment> unseen;
+  const auto queue = [&]() -> Result<Queued> {
     Outbox outbox = TRY(Outbox::open(options));
     if (!tracking.id.empty()) TRY(outbox.check_can_keep_ids());
+    if (!is_tracked && outbox.store().is_durable())
+      payment.id = unseen.emplace(TRY(UnseenPayment::claim(outbox.store().path() + ".unseen", payment.digest))).id();
     auto added = TRY(outbox.add({payment}));
-    return std::pair(std::move(outbox), TRY(std::move(added.front())));
+    TRY(added.front());
+    return Queued{std::move(outbox), std::move(*added.front()), std::move(unseen)};
   };
-  auto stored = store();
-  if (stored || !tracking.id.empty() || !tracking.note.empty() || options.directory.empty()) return stored;
-  if (stored.error().code == Code::unreachable || stored.error().code == Code::timeout) return stored;
+  auto queued = queue();
+  const bool is_disk_error = !queued && (queued.error().code == Code::io || queued.error().code == Code::corrupt ||
+                                         queued.error().code == Code::newer_data);
+  if (!is_disk_error || is_tracked || options.directory.empty()) return queued;
+  if ((unseen && unseen->is_taken_over()) || UnseenPayment::is_kept(options.directory, payment.digest, payment.id))
+    return queued;
   options.directory.clear();
-  return store();
+  return queue();
 }
 
 Error error_of(const Payment& payment, bool names_id) {
-  const outbox::Failure failure = payment.failure.value_or(outbox::Failure{Code::refused, "the payment was cancelled"});
+  const outbox::Failure failure = payment.failure.value_or(outbox::Failure{
+      Code::refused, payment.state == State::expired ? "the payment expired" : "the payment was cancelled"});
   if (!names_id) return {failure.code, failure.text};
+  if (payment.state == State::not_sent)
+    return {failure.code, fmt::format("{}; payment {} was not sent, and can be repeated", failure.text, payment.id)};
   return {failure.code, fmt::format("{}; the ID {} will never be executed", failure.text, payment.id)};
 }
 
@@ -140,7 +159,7 @@ outbox::Sign signer_of(const KeyPair& key) {
   return [key](std::span<const outbox::Draft> drafts) {
     std::vector<Result<Bytes>> results;
     for (const outbox::Draft& draft : drafts)
-      results.push_back(results.empty() || results.back() ? outbox::sign_uniquely(key, draft.tx) : results.back());
+      results.push_back(results.empty() || results.back() ? outbox::sign_draft(key, draft) : results.back());
     return results;
   };
 }
@@ -153,12 +172,12 @@ Result<Outbox> open_outbox(const Endpoint& endpoint, const Address& account, con
 }
 
 Result<Payment> finish_payment(Outbox& outbox, const std::string& id) {
-  const std::optional<Payment> payment = TRY(outbox.store().find(id));
-  if (!payment) return fail(Code::not_found, "this account's outbox for this chain has no payment {}", id);
+  const std::optional<Payment> payment = TRY(outbox.find(id));
+  if (!payment) return fail(Code::not_found, "neither the ledger nor this account's outbox has payment {}", id);
   if (payment->state != State::pending) return *payment;
   const auto pending = TRY(outbox.pending());
   if (std::ranges::count(pending, id, &Payment::id) == 0 &&
-      TRY(outbox.store().find(id)).value_or(*payment).state == State::pending)
+      TRY(outbox.find(id)).value_or(*payment).state == State::pending)
     return fail(Code::not_found, "payment {} was sent through the other API; add or remove --group", id);
   return drive(outbox, id, false);
 }
@@ -166,25 +185,34 @@ Result<Payment> finish_payment(Outbox& outbox, const std::string& id) {
 Result<Outcome> send_through_outbox(const outbox::Connect& connect, const KeyPair& key, const Order& order) {
   const Tracking& tracking = order.tracking;
   const bool has_id = !tracking.id.empty();
-  if (has_id) TRY(outbox::check_id(tracking.id));
-  Payment request{.id = has_id ? tracking.id : outbox::random_id(), .note = tracking.note};
+  Payment request{.id = has_id ? TRY(parse_payment_id(tracking.id)) : outbox::random_id(), .note = tracking.note};
   request.call = {order.to, order.value, order.input, order.abi, order.path};
   if (order.gas_limit_max != UINT64_MAX) request.call.gas_limit = order.gas_limit_max;
-  request.digest = tracking.digest.value_or(outbox::digest_of(request.call));
+  request.has_own_digest = has_id && tracking.digest;
+  request.digest = has_id && tracking.digest ? *tracking.digest : outbox::digest_of(request.call);
   outbox::Options options{tracking.directory, address_of(key.suite, key.public_key), {connect}};
-  options.sign = signer_of(key);
-  auto stored = TRY(store_payment(std::move(options), tracking, request));
-  Outbox& outbox = stored.first;
-  const outbox::Added& added = stored.second;
-  const bool is_repeat = added.payment.state != State::pending;
-  const Payment payment = is_repeat ? added.payment : TRY(drive(outbox, request.id, !has_id));
+  bool has_signed = false;
+  options.sign = [&has_signed, sign = signer_of(key)](std::span<const outbox::Draft> drafts) {
+    has_signed = true;
+    return sign(drafts);
+  };
+  Queued queued = TRY(queue_payment(std::move(options), tracking, std::move(request)));
+  Outbox& outbox = queued.outbox;
+  const outbox::Added& added = queued.added;
+  const bool is_first = !has_id && !(queued.unseen && queued.unseen->is_taken_over());
+  const Payment payment =
+      is_final(added.payment.state) ? added.payment : TRY(drive(outbox, added.payment.id, is_first));
+  if (queued.unseen && (is_final(payment.state) || (is_first && !payment.transaction)))
+    std::move(*queued.unseen).settle();
+  TRY(outbox::check_content(payment, added.content));
   if (payment.state > State::reverted || !payment.transaction) return std::unexpected(error_of(payment, has_id));
   return Outcome{.transaction_hash = to_hex0x(*payment.transaction),
                  .succeeded = payment.state == State::succeeded,
+                 .message = payment.failure.value_or(outbox::Failure()).text,
                  .block_number = payment.block_number,
                  .contract_address = payment.contract ? to_hex0x(*payment.contract) : "",
                  .receipt = outbox.receipt(*payment.transaction).value_or("null"),
-                 .is_repeat = !added.is_new};
+                 .is_repeat = !has_signed};
 }
 
 }  // namespace hanse::client

@@ -15,8 +15,8 @@ outbox::Sign signer_of(const KeyPair& key);
 // Opens the user's outbox for an account. Without `key`, it can only be read, and no file is created.
 Result<outbox::Outbox> open_outbox(const Endpoint& endpoint, const Address& account, const KeyPair* key);
 
-// Drives one stored payment until it is final. Errors: not_found, and timeout, which means that the outcome is unknown
-// and says how to finish or cancel the payment.
+// Drives one stored payment until it has left the queue. Errors: not_found, and timeout, which means that the outcome
+// is unknown and says how to finish or cancel the payment.
 Result<outbox::Payment> finish_payment(outbox::Outbox& outbox, const std::string& id);
 
 // Implements GroupClient::send(). Outcome::receipt is the node's JSON; the fields that only it has are left empty.

@@ -8,6 +8,7 @@
 #include "codec/abi.hpp"
 #include "computing/executor/code_caches.hpp"
 #include "computing/executor/path_message.hpp"
+#include "computing/executor/payment_check.hpp"
 #include "computing/fisco2/rules.hpp"
 #include "computing/liquid/requests.hpp"
 #include "computing/precompiled/permissions/sender_rules.hpp"
@@ -126,11 +127,12 @@ struct CheckedMessage {
 };
 
 CheckedMessage check_message(Workspace& workspace, const GroupConfig& config, const Transaction& tx,
-                             PathMessage& path) {
+                             const PaymentCheck& payment, PathMessage& path) {
   CheckedMessage checked{message_for(config, tx), std::nullopt};
   vm::Message& message = checked.message;
-  if (tx.to && !tx.path.empty()) path.prepare_call(config, tx.path, workspace.journal, message);
-  if (!tx.to && config.features.has(Feature::wasm)) path.prepare_deployment(config.suite, tx, message);
+  if (payment.runs_nothing()) payment.disarm(message);
+  else if (tx.to && !tx.path.empty()) path.prepare_call(config, tx.path, workspace.journal, message);
+  else if (!tx.to && config.features.has(Feature::wasm)) path.prepare_deployment(config.suite, tx, message);
   const bool is_claim = is_seat_claim(config, tx);
   if (!is_claim && config.features.has(Feature::execution_v2) && config.features.has(Feature::governance))
     checked.rejection =
@@ -261,7 +263,8 @@ std::string message_of(const vm::Outcome& outcome) {
 Result<Receipt> run_transaction(Workspace& workspace, const GroupConfig& config, const Transaction& tx) {
   Receipt receipt{.version = tx.kind == TransactionKind::native ? tx.type : 1};
   PathMessage path;
-  const auto [message, rejection] = check_message(workspace, config, tx, path);
+  const PaymentCheck payment = TRY(PaymentCheck::begin(config, tx, workspace.block, workspace.journal));
+  const auto [message, rejection] = check_message(workspace, config, tx, payment, path);
   if (const auto& error = workspace.journal.error()) return std::unexpected(*error);
   const U256& gas_price = message.gas_price;
   const bool skips_invalid = config.features.has(Feature::execution_v2);
@@ -290,6 +293,7 @@ Result<Receipt> run_transaction(Workspace& workspace, const GroupConfig& config,
   } else {
     receipt.output = std::move(outcome.output);
   }
+  TRY(payment.finish(receipt));
   return receipt;
 }
 
@@ -302,7 +306,10 @@ std::optional<Code> skip_reason(const GroupConfig& config, const Receipt& receip
 Result<Receipt> run_told(Workspace& workspace, const GroupConfig& config, const Transaction& tx, vm::Tracer* tracer) {
   workspace.evm.trace(tracer);
   PathMessage path;
-  if (tracer) tracer->begin(check_message(workspace, config, tx, path).message, workspace.block, workspace.journal);
+  if (tracer) {
+    const PaymentCheck payment = TRY(PaymentCheck::begin(config, tx, workspace.block, workspace.journal));
+    tracer->begin(check_message(workspace, config, tx, payment, path).message, workspace.block, workspace.journal);
+  }
   auto receipt = run_transaction(workspace, config, tx);
   if (receipt && tracer) tracer->end(receipt->gas_used, receipt->message);
   return receipt;

@@ -4,14 +4,14 @@
 
 #include "fabric/ca/messages.hpp"
 #include "os/files.hpp"
+#include "sqlite/database.hpp"
 
 namespace hanse::fabric::ca {
 namespace {
 
 constexpr std::int64_t kSchemaVersion = 1;
 // The tables are STRICT, so a column always has the JSON type that this file reads from it.
-constexpr char kSchema[] = R"(PRAGMA journal_mode = WAL;
-BEGIN;
+constexpr char kSchema[] = R"(BEGIN;
 CREATE TABLE identities (id TEXT PRIMARY KEY, type TEXT NOT NULL, affiliation TEXT NOT NULL, attributes TEXT NOT NULL,
   max_enrollments INTEGER NOT NULL, password_hash TEXT NOT NULL, enrollments INTEGER NOT NULL,
   wrong_passwords INTEGER NOT NULL, is_revoked INTEGER NOT NULL) STRICT;
@@ -75,7 +75,8 @@ Result<Registry> Registry::connect(const std::string& path) {
   Registry registry;
   registry.path_ = path;
   registry.database_ = std::move(*database);
-  TRY(registry.run_script("PRAGMA busy_timeout = 5000; PRAGMA synchronous = FULL"));
+  TRY(registry.run_script("PRAGMA busy_timeout = 5000"));
+  sqlite::use_rollback_journal(registry.database_.get());
   return registry;
 }
 

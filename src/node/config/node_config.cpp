@@ -180,7 +180,6 @@ void for_each_key(auto& config, auto&& key) {
   key("limits", "memory_budget_mb", config.memory_budget_mb, Number{memory_budget_mb_min(1), 1u << 24, "MiB"}, "Memory budget of the process. If unset, it is an eighth of the machine's or cgroup's memory, between 384 MiB and 16 GiB. That default and the minimum increase with the number of groups.");
   key("limits", "pool_count_max", limits.pool.count_max, Number{1, 10'000'000, "transactions"}, "Maximum number of transactions in each group's pool. The memory budget may lower this limit.");
   key("limits", "pool_bytes_max", limits.pool.bytes_max, Number{kMiB, 64 * kGiB, "bytes"}, "Maximum size of each group's transaction pool. The memory budget may lower this limit.");
-  key("limits", "strict_nonces", limits.pool.has_strict_nonces, FlagUnlessNo{}, "Report a repeated Ethereum transaction as \"already known\", and let an equal fee replace a transaction only to cancel it or to repeat its call.");
   key("limits", "view_timeout_ms", limits.view_timeout_ms, Number{50, static_cast<std::uint64_t>(limits.view_timeout_ms_max), "ms"}, "How long to wait for a leader that makes no progress before replacing it.");
 }
 // clang-format on
@@ -236,6 +235,7 @@ void check_archive_keys(const NodeConfig& config, Reader& reader) {
 }
 
 Result<NodeConfig> read_config(ConfigFile& file, const std::string& folder) {
+  std::ignore = file.find("limits", "strict_nonces");  // Stored files have this key, which has no effect.
   NodeConfig config{.folder = folder};
   if (const auto role = file.find("service", "role")) {
     if (*role != "rpc" && *role != "gateway" && *role != "executor")

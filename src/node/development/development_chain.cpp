@@ -20,6 +20,7 @@
 #include "protocol/transactions/identity.hpp"
 #include "scheduling/group/payload.hpp"
 #include "storage/state/journal.hpp"
+#include "storage/state/payment_records.hpp"
 
 namespace hanse::node {
 namespace {
@@ -157,6 +158,7 @@ Result<Hash> DevelopmentChain::submit(EncodedTransaction transaction) {
 Result<Hash> DevelopmentChain::admit(Transaction transaction) {
   const auto body = std::make_shared<const Transaction>(std::move(transaction));
   TRY(check_transaction(view()->config(), *body));
+  TRY(state::check_payment_tag(*view(), view()->config().features, body->sender, payment_tag_of(*body), body->hash));
   const Transaction* const one = body.get();
   const auto summary = TRY(summarize({&one, 1}, *view(), threads_.wall_ms()));
   if (const auto refused = pool_->add(summary.front(), threads_.wall_ms(), true, false))

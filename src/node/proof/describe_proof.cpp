@@ -9,6 +9,7 @@
 #include "codec/abi_view.hpp"
 #include "codec/json_writer.hpp"
 #include "codec/tars.hpp"
+#include "protocol/payment_id.hpp"
 
 namespace hanse::proof {
 namespace {
@@ -49,7 +50,23 @@ std::string describe_fact(const ProvenAccount& fact, const Proven& proven) {
   return words;
 }
 
+bool is_payment(const ProvenRow& fact) {
+  return fact.table == kPaymentTable && fact.row.size() == Address::kSize + Hash::kSize;
+}
+
+std::string describe_payment(const ProvenRow& fact, const Proven& proven) {
+  const BytesView row = fact.row;
+  const std::string words = fmt::format("After block {}, account {} had {}used the payment ID whose hash is {}.\n",
+                                        proven.block.header.number, to_hex0x(row.first(Address::kSize)),
+                                        fact.value ? "" : "not ", to_hex0x(row.last(Hash::kSize)));
+  const auto record = decode_payment_record(fact.value).value_or(std::nullopt);
+  if (!record) return words;
+  return words + fmt::format("Its transaction is {} in block {}, and its status is {}.\n",
+                             to_hex0x(record->transaction), record->block_number, name_of(record->outcome));
+}
+
 std::string describe_fact(const ProvenRow& fact, const Proven& proven) {
+  if (is_payment(fact)) return describe_payment(fact, proven);
   std::string words = fmt::format("After block {}, table {} had {} row with key {}.\n", proven.block.header.number,
                                   quoted(as_bytes(fact.table)), fact.value ? "a" : "no", shown(fact.row));
   if (fact.row.size() == sizeof(std::int64_t) && shown(fact.row).starts_with("0x"))
@@ -149,6 +166,11 @@ void write_fact(JsonWriter& json, const ProvenAccount& fact) {
 void write_fact(JsonWriter& json, const ProvenRow& fact) {
   json.key("kind").text("row").key("table").text(fact.table).key("row").hex(fact.row).key("value");
   fact.value ? json.hex(*fact.value) : json.null();
+  const auto record = is_payment(fact) ? decode_payment_record(fact.value).value_or(std::nullopt) : std::nullopt;
+  if (!record) return;
+  json.key("payment").begin_object().key("status").text(name_of(record->outcome));
+  json.key("transaction").hex(record->transaction).key("block_number").number(record->block_number);
+  json.key("digest").hex(record->digest).end_object();
 }
 
 void write_fact(JsonWriter& json, const ProvenTransaction& fact) {

@@ -310,8 +310,7 @@ void NodeService::handle(port::GetGroupInfo, port::ReplyTo<port::GetGroupInfo> r
                                   .genesis = std::move(*genesis),
                                   .self = host_.config().key.public_key,
                                   .node_name = node_name_,
-                                  .genesis_number = view->genesis_number(),
-                                  .has_strict_nonces = host_.config().limits.pool.has_strict_nonces});
+                                  .genesis_number = view->genesis_number()});
 }
 
 void NodeService::handle(port::GetStatus, port::ReplyTo<port::GetStatus> reply) {
@@ -329,6 +328,7 @@ void NodeService::handle(port::GetStatus, port::ReplyTo<port::GetStatus> reply) 
   out.self = status.core.self;
   out.pending = status.core.pending;
   out.syncing = status.core.syncing;
+  out.is_stale = !status.core.is_current && !read_pool_;
   out.first_whole = view->first_whole();
   out.highest_known = std::max(status.core.highest_known, out.number);
   out.halted = status.core.condition == group::Condition::halted || !status.disk_trouble.empty();

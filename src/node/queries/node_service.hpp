@@ -73,6 +73,7 @@ class NodeService {
   void handle(port::GetRetention request, port::ReplyTo<port::GetRetention> reply);
   void handle(port::GetContractPaths request, port::ReplyTo<port::GetContractPaths> reply);
   void handle(port::ReadExport request, port::ReplyTo<port::ReadExport> reply);
+  void handle(const port::GetPayment& request, port::ReplyTo<port::GetPayment> reply);
   void handle(port::GetProblems, port::ReplyTo<port::GetProblems> reply) {
     reply(host_.problems());
   }  // the health port

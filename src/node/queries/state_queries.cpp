@@ -9,6 +9,7 @@
 #include "node/queries/run_anywhere.hpp"
 #include "node/queries/traces.hpp"
 #include "protocol/wasm_code.hpp"
+#include "storage/state/payment_records.hpp"
 #include "storage/state/wasm_rows.hpp"
 
 namespace hanse::node {
@@ -239,6 +240,20 @@ void NodeService::handle(port::CallContract request, port::ReplyTo<port::CallCon
 
 void NodeService::handle(port::EstimateGas request, port::ReplyTo<port::EstimateGas> reply) {
   put_in_new_second(host_, request.call);
+  // The ID is checked again after a failure, because the payment itself may have spent the balance meanwhile.
+  const auto check_id = [&host = host_, sender = request.call.from, tag = payment_tag_of(request.call.access_list)] {
+    const auto view = host.view();
+    return state::check_payment_tag(*view, view->config().features, sender, tag);
+  };
+  if (const auto unused = check_id(); !unused) {
+    reply(pass(unused));
+    return;
+  }
+  if (!request.call.access_list.empty())
+    reply = [check_id, next = std::move(reply)](const Result<std::uint64_t>& gas) mutable {
+      const Result<void> unused = gas ? Result<void>() : check_id();
+      next(unused ? gas : pass(unused));
+    };
   if (has_executors() && !request.call.pending && !request.call.is_confined)
     return run_anywhere(*remote_, query_of(host_, QueryKind::estimate, std::move(request.call)), std::move(reply),
                         gas_of);

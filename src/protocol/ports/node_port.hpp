@@ -11,6 +11,7 @@
 #include <tuple>
 
 #include "protocol/genesis.hpp"
+#include "protocol/payment_id.hpp"
 #include "protocol/ports/block_requests.hpp"
 #include "protocol/ports/state_requests.hpp"
 #include "protocol/proof/proof.hpp"
@@ -40,12 +41,10 @@ struct GetGroupInfo {
     std::string node_name;
     bool is_wasm = false;            // set by the WASM port, not by the node
     BlockNumber genesis_number = 0;  // The blocks before it were imported.
-    bool has_strict_nonces = false;  // The node's setting; see txpool::PoolLimits.
     static void fields(auto& self, auto&& field) {
       field(1, self.config), field(2, self.genesis), field(3, self.self), field(4, self.node_name);
       field(5, self.is_wasm);
       field(6, self.genesis_number);
-      field(7, self.has_strict_nonces);
     }
   };
   static void fields(auto&, auto&&) {}
@@ -59,12 +58,14 @@ struct GetStatus {                                        // consensus, sync and
     std::vector<PeerHead> peers;                          // connected members of the group
     BlockNumber first_whole = 0;                          // as that of a peer
     std::vector<NodeId> non_voting;  // those of this node and its peers that cannot vote at the moment
+    bool is_stale = false;           // The node cannot confirm that it has the latest block.
     static void fields(auto& self, auto&& field) {
       field(1, self.number), field(2, self.block_hash), field(3, self.state_root), field(4, self.epoch);
       field(5, self.view), field(6, self.leader), field(7, self.self), field(8, self.pending);
       field(9, self.syncing), field(10, self.highest_known), field(11, self.halted), field(12, self.halt_reason);
       field(13, self.transaction_count), field(14, self.failed_transaction_count), field(15, self.peers);
       field(16, self.first_whole), field(17, self.non_voting);
+      field(18, self.is_stale);
     }
   };
   static void fields(auto&, auto&&) {}
@@ -135,10 +136,25 @@ struct ReadExport {
   static void fields(auto& self, auto&& field) { field(1, self.query); }
 };
 
+// Errors: not_supported if the group lacks payment IDs, and not_current instead of any negative answer of a stale node.
+struct GetPayment {
+  struct Reply {
+    std::optional<PaymentRecord> record;
+    std::string message;  // These two are from the receipt of a payment that reverted, if the node still has it.
+    Bytes output;
+    static void fields(auto& self, auto&& field) {
+      field(1, self.record), field(2, self.message), field(3, self.output);
+    }
+  };
+  Address sender;
+  std::string id;
+  static void fields(auto& self, auto&& field) { field(1, self.sender), field(2, self.id); }
+};
+
 using NodePort =
     std::tuple<SubmitTransaction, WaitReceipt, GetTransaction, GetBlock, GetBlockReceipts, GetHead, CallContract,
                EstimateGas, GetAccount, GetStorage, GetLogs, GetGroupInfo, GetStatus, TraceTransaction, TraceBlock,
                TraceCall, CreateAccessList, WaitBlocks, WaitTransactions, GetPool, Simulate, GetPendingBlock, GetUsage,
-               GetProof, GetStorageValues, GetRetention, GetContractPaths, ReadExport>;
+               GetProof, GetStorageValues, GetRetention, GetContractPaths, ReadExport, GetPayment>;
 
 }  // namespace hanse::port

@@ -14,6 +14,7 @@
 #include "scheduling/group/gossip_batch.hpp"
 #include "scheduling/group/group_core.hpp"
 #include "scheduling/group/handover.hpp"
+#include "scheduling/group/head_check.hpp"
 #include "scheduling/group/idle_gossip.hpp"
 #include "scheduling/group/listeners.hpp"
 #include "scheduling/group/payload.hpp"
@@ -89,7 +90,10 @@ struct GroupCore::Parts {
   template <class HostEffect>
   void answer(HostEffect& effect, Effects& effects) {
     if constexpr (std::is_same_v<HostEffect, Halt>) halt_reason = effect.reason;
-    if constexpr (std::is_same_v<HostEffect, SendVote>) gossip(gossip_batch.take(), effects);
+    if constexpr (std::is_same_v<HostEffect, SendVote>) {
+      gossip(gossip_batch.take(), effects);
+      if (const auto* commit = std::get_if<ordering::Commit>(&effect.message)) voted = std::max(voted, commit->number);
+    }
     effects.push_back(std::move(effect));
   }
 
@@ -103,6 +107,7 @@ struct GroupCore::Parts {
   bool seal();
   bool others_pause() const;
   void update_time();
+  void check_head();
   bool seal_empty_block();
   std::optional<TimeMs> recovery_block_due_since() const;
   std::optional<TimeMs> empty_block_due_since() const;
@@ -132,6 +137,9 @@ struct GroupCore::Parts {
   Hash appended_header;
   const BlockNumber first_whole;
   StartupCheck startup;
+  HeadCheck head_check;
+  BlockNumber voted = 0;  // as in SyncStatus
+  bool is_current = false;
   QuorumTime time;
   std::map<BlockNumber, Hash> deciding;  // decided, not yet appended: header hashes
   TimeMs light_decided_at = 0;           // the last block with a transaction that was not heavy

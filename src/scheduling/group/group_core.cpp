@@ -61,6 +61,7 @@ void GroupCore::Parts::on(const Tick& tick, Effects& effects) {
                      sync.highest_known() > replica->decided().number, asked);
   considering.on_tick(*replica, pool, now, effects);
   spread_status(effects);
+  check_head();
   gossip(idle_gossip.due(*replica, pool, now, decided_at, limits.view_timeout_ms), effects);
   if (now - housekept_at < kHousekeepingMs) return;
   housekept_at = now;
@@ -73,6 +74,12 @@ void GroupCore::Parts::update_time() {
   if (PLANTED(wrong_clock_trusted)) time = {now - overshoot, now, true};
   if (PLANTED(raft_own_clock_stamped)) time.stamp_ms = now - overshoot;
   replica->set_clock_offsets(time.stamp_ms - now, time.check_ms - now);
+}
+
+// A sealer that does not vote may have lost the record of its votes, so its reports do not count.
+void GroupCore::Parts::check_head() {
+  if (!is_silent() && !startup.is_pending()) head_check.add_report(self, voted, appended, now);
+  is_current = is_member(replica->config(), self) && head_check.is_current(replica->config(), appended, now);
 }
 
 void GroupCore::Parts::gossip(std::vector<Hash> hashes, Effects& effects) const {
@@ -176,6 +183,7 @@ void GroupCore::Parts::on_message(const NodeId& from, const SyncStatus& message,
   if (message.epoch > replica->epoch() && is_sealer(replica->config(), from))
     sync.hurry(message.number);  // this node may have to vote now
   peer_notes.note(from, message.clock_ms, message.silent, now);
+  if (!message.silent) head_check.add_report(from, std::max(message.number, message.voted), appended, now);
   replica->note_clock(peer_notes.clock_ahead().value_or(0));
   if (!time.is_confirmed) update_time();
   startup.on_status(*replica, from, message);
@@ -272,6 +280,7 @@ void GroupCore::Parts::answer(ordering::Decide& effect, Effects& effects) {
   if (block.hashes.size() > summary.heavy.size()) light_decided_at = now;
   if (const auto it = feeding.find(number); it != feeding.end() && it->second == summary.proposal) feeding.erase(it);
   if (!ends_epoch) return;
+  voted = std::min(voted, number);
   update_time();
   sync.set_sources(sync::sources_of(*summary.next_config, self));
   listeners.set_config(*summary.next_config, self);
@@ -434,7 +443,7 @@ void GroupCore::Parts::spread_status(Effects& effects) {
 void GroupCore::Parts::send_status(std::optional<NodeId> to, Effects& effects) {
   effects.push_back(SendPeer{
       to, SyncStatus{appended, appended_header, replica->epoch(), replica->view(), now - overshoot, is_silent(),
-                     first_whole, Features::known().bits, empty_blocks.recovery.last(), startup.is_pending()}});
+                     first_whole, Features::known().bits, empty_blocks.recovery.last(), startup.is_pending(), voted}});
   if (const auto question = replica->question()) effects.push_back(SendPeer{to, StandingRequest{*question}});
 }
 

@@ -39,6 +39,7 @@ struct GroupStatus {                       // for operators and tests; a copy
   // Set until the startup check has passed: the highest block that peers have reported.
   std::optional<BlockNumber> startup_target;
   bool has_handed_over = false;  // After BeginHandover: the node can stop without stalling the group.
+  bool is_current = false;       // See head_check.hpp.
 };
 
 class GroupCore {

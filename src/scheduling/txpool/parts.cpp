@@ -52,8 +52,7 @@ std::optional<Code> TxPool::Parts::refusal(const TxSummary& tx, const Place& pla
     if (tx.nonce < place.account_nonce) return Code::nonce_used;
     if (place.rival && (place.rival->listed || !outbids(tx, place.rival->tx, is_later)))
       return has_replaced(*place.rival, tx.hash) ? Code::replaced : Code::already_accepted;
-    if (place.rival && limits.has_strict_nonces && !may_replace_strictly(tx, place.rival->tx))
-      return Code::already_accepted;
+    if (place.rival && !may_replace(tx, place.rival->tx)) return Code::already_accepted;
     if (tx.nonce - place.account_nonce > limits.nonce_gap_max)  // behind a full backlog, trying again later helps
       return place.sender != nullptr && place.sender->waiting_count >= limits.per_sender_max ? Code::pool_full
                                                                                              : Code::nonce_too_high;

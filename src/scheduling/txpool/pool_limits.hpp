@@ -14,9 +14,7 @@ struct PoolLimits {
   std::size_t bytes_max = 256u << 20;  // of encoded bodies. Behind a missing nonce: a quarter of each
   std::size_t per_sender_max = 1'000;  // web3: nonces a sender may have waiting
   TimeMs expiry_ms = 600'000;
-  std::uint64_t nonce_gap_max = 1'000;  // web3: how far above the account nonce
-  // An equal fee replaces a web3 transaction only to cancel it or to repeat its call.
-  bool has_strict_nonces = false;
+  std::uint64_t nonce_gap_max = 1'000;
 };
 
 }  // namespace hanse::txpool

@@ -30,9 +30,10 @@ inline bool is_later_than(const Entry& rival, const Hash& hash, const TxHistory&
          (history.submitted_ms == 0 || history.submitted_ms >= rival.submitted_ms);
 }
 
-// With strict nonces, two different payments that collide on a nonce do not displace each other by accident.
-inline bool may_replace_strictly(const TxSummary& tx, const TxSummary& rival) {
-  return outbids(tx, rival, false) || tx.is_cancellation || tx.call_key == rival.call_key;
+// Two different payments that collide on a nonce must not displace each other by accident.
+inline bool may_replace(const TxSummary& tx, const TxSummary& rival) {
+  if (outbids(tx, rival, false)) return true;
+  return tx.payment_key == rival.payment_key && (tx.is_cancellation || tx.call_key == rival.call_key);
 }
 
 // Adds what a peer knows about the same transaction.

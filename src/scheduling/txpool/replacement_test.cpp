@@ -40,8 +40,7 @@ TEST_F(Replacement, AKnownOrderOverridesClocks) {
   EXPECT_EQ(client(web3(3, 7, 0)), std::nullopt);
 }
 
-TEST_F(Replacement, WithStrictNoncesAnEqualFeeOnlyCancelsOrRepeats) {
-  limits_.has_strict_nonces = true;
+TEST_F(Replacement, AnEqualFeeOnlyCancelsOrRepeats) {
   const auto calling = [](std::uint64_t id, std::uint64_t call_key) {
     TxSummary tx = web3(id, 7, 0);
     tx.call_key = call_key;
@@ -55,6 +54,19 @@ TEST_F(Replacement, WithStrictNoncesAnEqualFeeOnlyCancelsOrRepeats) {
   EXPECT_EQ(client(calling(4, 0)), std::nullopt);
   EXPECT_EQ(client(calling(5, 10)), Code::already_accepted);
   EXPECT_EQ(client(offering(calling(6, 11), 1, 1)), std::nullopt);
+}
+
+TEST_F(Replacement, AnEqualFeeNeedsTheSamePaymentId) {
+  const auto paying = [](std::uint64_t id, std::uint64_t payment_key, bool is_cancellation = false) {
+    TxSummary tx = web3(id, 7, 0);
+    tx.payment_key = payment_key;
+    tx.is_cancellation = is_cancellation;
+    return tx;
+  };
+  ASSERT_EQ(client(paying(1, 10)), std::nullopt);
+  EXPECT_EQ(client(paying(2, 11)), Code::already_accepted);
+  EXPECT_EQ(gossip(paying(3, 0, true)), Code::already_accepted);
+  EXPECT_EQ(client(paying(4, 10, true)), std::nullopt);
 }
 
 TEST_F(Replacement, APeerCannotBlockAHigherOffer) {

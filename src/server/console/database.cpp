@@ -10,6 +10,7 @@
 #include "keys/encryption/file_stream.hpp"
 #include "os/files.hpp"
 #include "server/console/shared_tables.hpp"
+#include "sqlite/database.hpp"
 #include "sqlite/statements.hpp"
 
 namespace hanse::console {
@@ -18,8 +19,7 @@ namespace {
 constexpr std::int64_t kSchemaVersion = 1;
 constexpr std::chrono::minutes kSamplesSavedEvery{5};
 constexpr std::size_t kWalVersionsAt = 18;  // of SQLite's header: two bytes, 2 with a write-ahead log and else 1
-constexpr char kSettings[] =
-    "PRAGMA busy_timeout = 2000; PRAGMA journal_mode = WAL; PRAGMA synchronous = NORMAL; PRAGMA foreign_keys = ON";
+constexpr char kSettings[] = "PRAGMA busy_timeout = 2000; PRAGMA foreign_keys = ON";
 constexpr char kSchema[] = R"(BEGIN;
 CREATE TABLE users (name TEXT PRIMARY KEY COLLATE NOCASE, role TEXT NOT NULL, password TEXT NOT NULL);
 CREATE TABLE sessions (token TEXT PRIMARY KEY, name TEXT NOT NULL REFERENCES users ON DELETE CASCADE, until_ms INTEGER);
@@ -132,6 +132,7 @@ Result<std::unique_ptr<Database>> Database::open(const std::string& path) {
   TRY(is_encrypted ? made->load_encrypted() : Result<void>());
   if (!has_run(is_encrypted ? "PRAGMA temp_store = MEMORY; PRAGMA foreign_keys = ON" : kSettings))
     return std::unexpected(made->last_error());
+  sqlite::use_rollback_journal(made->handle_);
   const auto stored = TRY(made->run("PRAGMA user_version"));
   const std::int64_t version = stored.at(0).at("user_version");
   if (version > kSchemaVersion) return fail(Code::newer_data, "{} was written by a newer version of Hanse", path);
@@ -143,7 +144,7 @@ Result<std::unique_ptr<Database>> Database::open(const std::string& path) {
   TRY(made->save_encrypted(true));
   made->is_encrypted_ = true;
   std::error_code ignored;
-  for (const char* ending : {"-wal", "-shm", ""}) std::filesystem::remove(path + ending, ignored);
+  for (const char* ending : {"-journal", "-wal", "-shm", ""}) std::filesystem::remove(path + ending, ignored);
   return made;
 }
 

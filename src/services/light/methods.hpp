@@ -29,6 +29,9 @@ std::span<const Method> native_methods();
 // node's own error if there is one, because clients depend on its code and message.
 rpc::Outcome forward_to_all(const Context& context, const Request& request);
 
+// Serves hanse_getPayment and getPayment, whose parameters start at the account.
+Response get_payment(const Context& context, rpc::Params& params);
+
 // Converts a local error to the Web3 API's error codes.
 std::unexpected<rpc::RpcError> refusal_of(const Error& error);
 

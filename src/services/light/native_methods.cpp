@@ -100,10 +100,16 @@ Response native_send_transaction(const Context& context, Params& params) {
   return sent ? native_receipt(context, tx.hash) : Response(sent);
 }
 
+Response native_get_payment(const Context& context, Params& params) {
+  check_group(context, params);
+  params.skip(1);
+  return get_payment(context, params);
+}
+
 constexpr Method kNativeMethods[] = {
     {"getBlockNumber", native_block_number},      {"call", native_call},
     {"getTransaction", native_get_transaction},   {"getTransactionReceipt", native_get_receipt},
-    {"sendTransaction", native_send_transaction},
+    {"sendTransaction", native_send_transaction}, {"getPayment", native_get_payment},
 };
 
 }  // namespace

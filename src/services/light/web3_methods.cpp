@@ -4,12 +4,14 @@
 #include "access/rpc/version.hpp"
 #include "access/rpc/web3/errors.hpp"
 #include "access/rpc/web3/handlers.hpp"
+#include "access/rpc/web3/payments.hpp"
 #include "access/rpc/web3/shapes.hpp"
 #include "protocol/ethereum/ethereum_header.hpp"
 #include "services/light/methods.hpp"
 #include "services/light/proven_state.hpp"
 #include "services/light/run_call.hpp"
 #include "services/light/upstream_answer.hpp"
+#include "storage/state/payment_records.hpp"
 
 namespace hanse::light {
 namespace {
@@ -258,12 +260,25 @@ constexpr Method kWeb3Methods[] = {
     {"eth_getTransactionReceipt", get_transaction_receipt},
     {"eth_getBlockByNumber", get_block_by_number},
     {"eth_getBlockByHash", get_block_by_hash},
+    {"hanse_getPayment", get_payment},
     {"eth_sendRawTransaction", send_raw_transaction},
 };
 
 }  // namespace
 
 std::span<const Method> web3_methods() { return kWeb3Methods; }
+
+Response get_payment(const Context& context, Params& params) {
+  const port::GetPayment query = web3::read_payment_query(params);
+  if (!params.ok()) return params.refusal();
+  const auto block = TRY(context.chain.latest());
+  const auto config = TRY(context.chain.config_after(*block));
+  if (!has_payment_ids(config.features))
+    return web3::payment_outcome(query.id, fail(Code::not_supported, "the group lacks {}", kPaymentIdsKey));
+  const ProvenState state(context.chain, block, context.is_late);
+  const auto record = TRY(state::find_payment(state, query.sender, payment_key(config.suite, query.id)));
+  return web3::payment_outcome(query.id, port::GetPayment::Reply{record});
+}
 
 std::unexpected<rpc::RpcError> refusal_of(const Error& error) {
   rpc::RpcError refusal = web3::node_error(error);

@@ -5,6 +5,7 @@
 #include "base/hex.hpp"
 #include "base/text_encoding.hpp"
 #include "client/outbox/responses.hpp"
+#include "client/requests/contract_code.hpp"
 
 namespace hanse::signer {
 namespace {
@@ -12,38 +13,37 @@ namespace {
 using Kind = SenderRequest::Kind;
 using outbox::State;
 
-constexpr int kReverted = 3, kRefused = -32000, kOutcomeUnknown = -32002, kNotSent = -32003, kKeyReused = -32004;
+constexpr int kReverted = 3, kRefused = -32000, kOutcomeUnknown = -32002, kNeverExecuted = -32003, kKeyReused = -32004;
 
-// A misspelt or misplaced ID must not pass for a missing one, because a retry would then pay twice.
-std::string read_id(const std::string& object, const std::optional<std::string>& header_key, rpc::Params& params) {
-  constexpr std::string_view kMembers[] = {"from",
-                                           "to",
-                                           "value",
-                                           "data",
-                                           "input",
-                                           "gas",
-                                           "gasPrice",
-                                           "maxFeePerGas",
-                                           "maxPriorityFeePerGas",
-                                           "chainId",
-                                           "type",
-                                           "accessList",
-                                           "authorizationList",
-                                           "nonce",
-                                           "abi"};
-  std::optional<std::string> id;
-  for (const auto& [name, is_null] : outbox::members_of(object)) {
-    if (name == "idempotencyKey") id = outbox::read_text(object, "/idempotencyKey").value_or("");
-    else if (!is_null && std::ranges::count(kMembers, name) == 0)
+// The errors of ERC-6093 and of the contract library's tokens, since the signer knows no ABI.
+constexpr std::string_view kTokenErrors = R"(
+error ERC20InsufficientBalance(address sender, uint256 balance, uint256 needed)
+error ERC20InsufficientAllowance(address spender, uint256 allowance, uint256 needed)
+error ERC20InvalidSender(address sender)
+error ERC20InvalidReceiver(address receiver)
+error AccountFrozen(address account)
+error NotAdmitted(address account)
+error EnforcedPause()
+)";
+
+std::string read_id(std::string_view text, rpc::Params& params) {
+  const auto id = parse_payment_id(text);
+  if (!id) params.refuse("invalid params: " + id.error().text);
+  return id.value_or("");
+}
+
+// A misspelt or misplaced ID must not pass for a missing one, because a retry could then pay twice.
+void check_members(const std::string& object, rpc::Params& params) {
+  // clang-format off: a table
+  constexpr std::string_view kMembers[] = {
+      "from", "to", "value", "data", "input", "gas", "gasPrice", "maxFeePerGas", "maxPriorityFeePerGas", "chainId",
+      "type", "accessList", "authorizationList", "nonce", "abi", "idempotencyKey", "deadline"};
+  // clang-format on
+  for (const auto& [name, is_null] : outbox::members_of(object))
+    if (!is_null && std::ranges::count(kMembers, name) == 0)
       params.refuse(
           fmt::format("invalid params: unknown member {:.64}; the ID's member is idempotencyKey", printable(name)));
-  }
   if (params.size() > 1) params.refuse("invalid params: idempotencyKey belongs in the transaction object");
-  if (header_key && params.in_batch())
-    params.refuse("invalid params: a batch cannot have an Idempotency-Key header; use idempotencyKey");
-  if (header_key && id && id != header_key)
-    params.refuse("invalid params: the Idempotency-Key header differs from idempotencyKey");
-  return id.value_or(header_key.value_or(outbox::random_id()));
 }
 
 PaymentRequest read_transaction(const Caller& caller, TransactionKind kind,
@@ -51,27 +51,74 @@ PaymentRequest read_transaction(const Caller& caller, TransactionKind kind,
   rpc::TransactionParam param = params.transaction(0);
   if (!params.ok()) return {};
   const std::string object = params.json(0, "transaction");
-  if (param.nonce) params.refuse("invalid params: leave out the nonce, because the signer assigns it");
+  if (param.nonce && kind == TransactionKind::native)
+    params.refuse("invalid params: leave out the nonce, because this signer sends FISCO BCOS transactions");
   if (!param.call.authorizations.empty() || !param.call.access_list.empty())
-    params.refuse("invalid params: the signer does not send access lists or EIP-7702 transactions");
+    params.refuse(
+        "invalid params: the signer does not send access lists or EIP-7702 transactions; give the payment's "
+        "ID as idempotencyKey");
   if (param.call.input.size() > kTransactionBytesMax)
     params.refuse(fmt::format("invalid params: oversized data (limit {} bytes)", kTransactionBytesMax));
-  std::string id = read_id(object, header_key, params);
+  check_members(object, params);
+  const GivenId given = read_payment_id(header_key, params);
 
   const port::CallContract& call = param.call;
   const auto allowed = check_rights(caller, {.kind = kind, .sender = call.from, .to = call.to, .value = call.value});
   if (!allowed) params.refuse(allowed.error().text, kRefused);
-  outbox::Payment payment{.id = std::move(id), .caller = caller.name};
+  if (!given.id && !param.nonce && !caller.may_omit_ids)
+    params.refuse(
+        "invalid params: add idempotencyKey or a nonce, because a library that retries would pay twice; see "
+        "docs/develop/exactly-once.md");
+  outbox::Payment payment{.caller = caller.name};
   payment.call = {.to = call.to, .value = call.value, .input = std::move(param.call.input)};
   payment.call.abi = outbox::read_text(object, "/abi").value_or("");
   payment.call.gas_limit = call.gas_limit;
   payment.call.fee_max = param.gas_price ? param.gas_price : param.max_fee;
   payment.call.chain_id = call.chain_id;
+  payment.call.deadline_s = given.deadline_s;
+  payment.call.nonce = param.nonce;
   payment.digest = digest_of(payment.call);
+  payment.id = given.id      ? *given.id
+               : param.nonce ? fmt::format("nonce-{}-{:.16}", *param.nonce, to_hex(payment.digest))
+                             : outbox::random_id();
   return {call.from, {Kind::send, std::move(payment)}};
 }
 
+// Names a custom error in the reason.
+outbox::Payment with_error_name(outbox::Payment payment) {
+  if (!payment.failure || payment.failure->code != Code::execution_reverted) return payment;
+  const Bytes output = from_hex(outbox::read_text(payment.failure->data, "").value_or("")).value_or(Bytes());
+  if (const auto name = client::describe_custom_error(kTokenErrors, output))
+    payment.failure->text = "execution reverted: " + *name;
+  return payment;
+}
+
 }  // namespace
+
+GivenId read_payment_id(const std::optional<std::string>& header_key, rpc::Params& params) {
+  GivenId given;
+  if (!params.ok()) return given;
+  const std::string object = params.json(0, "transaction");
+  for (const auto& [name, is_null] : outbox::members_of(object)) {
+    if (name == "idempotencyKey") given.id = read_id(outbox::read_text(object, "/idempotencyKey").value_or(""), params);
+    if (name != "deadline" || is_null) continue;
+    // A time in milliseconds would never pass.
+    constexpr std::uint64_t kYear5138 = 100'000'000'000;
+    given.deadline_s = outbox::read_number(object, "/deadline").value_or(0);
+    if (given.deadline_s == 0 || given.deadline_s >= kYear5138)
+      params.refuse("invalid params: deadline must be a Unix time in seconds");
+  }
+  if (header_key) {
+    const std::string id = read_id(*header_key, params);
+    if (params.in_batch())
+      params.refuse("invalid params: a batch cannot have an Idempotency-Key header; use idempotencyKey");
+    if (given.id.value_or(id) != id)
+      params.refuse("invalid params: the Idempotency-Key header differs from idempotencyKey");
+    given.id = id;
+  }
+  if (given.deadline_s != 0 && !given.id) params.refuse("invalid params: a deadline needs idempotencyKey");
+  return given;
+}
 
 bool is_payment_method(std::string_view method) {
   return method == "eth_sendTransaction" || method == "hanse_getPayment" || method == "hanse_cancelPayment";
@@ -85,17 +132,16 @@ PaymentRequest read_payment_request(const Caller& caller, TransactionKind kind, 
   } else {
     read.account = params.address(0, "account");
     read.request.kind = method == "hanse_getPayment" ? Kind::get : Kind::cancel;
-    read.request.payment = {.id = params.text(1, "idempotency key"), .caller = caller.name};
+    read.request.payment = {.id = read_id(params.text(1, "idempotency key"), params), .caller = caller.name};
     read.request.may_cancel_any = caller.is_unlimited;
     if (std::ranges::count(caller.accounts, read.account) == 0)
       params.refuse(fmt::format("{} is not allowed to sign as {}", caller.name, to_hex0x(read.account)), kRefused);
   }
-  if (const auto valid = outbox::check_id(read.request.payment.id); !valid)
-    params.refuse("invalid params: " + valid.error().text);
   return read;
 }
 
-rpc::Outcome render_payment(Kind kind, const Result<void>& result, const outbox::Payment& payment) {
+rpc::Outcome render_payment(Kind kind, const Result<void>& result, const outbox::Payment& outcome) {
+  const outbox::Payment payment = with_error_name(outcome);
   const auto refuse = [&](int code, const std::string& text) {
     const std::string hash = payment.transaction ? ", transaction " + to_hex0x(*payment.transaction) : "";
     return rpc::refuse(code, fmt::format("{} (idempotency key {}{})", text, payment.id, hash), to_json(payment));
@@ -109,13 +155,18 @@ rpc::Outcome render_payment(Kind kind, const Result<void>& result, const outbox:
         kOutcomeUnknown,
         fmt::format("the outcome is unknown: {}; repeat the request with the same idempotency key", error.text));
   }
-  if (kind != Kind::send) return to_json(payment);
-  if (payment.state <= State::reverted && payment.transaction)
+  if (kind == Kind::get || (kind == Kind::cancel && is_final(payment.state))) return to_json(payment);
+  if (payment.state == State::succeeded && payment.transaction)
     return fmt::format(R"("{}")", to_hex0x(*payment.transaction));
-  if (!payment.failure) return refuse(kNotSent, "the payment was cancelled");
-  if (payment.failure->code == Code::execution_reverted)
-    return rpc::refuse(kReverted, payment.failure->text, payment.failure->data);
-  return refuse(kNotSent, payment.failure->text + "; the payment was not executed, and never will be");
+  const outbox::Failure failure = payment.failure.value_or(outbox::Failure());
+  const bool is_unsent = payment.state == State::not_sent;
+  std::string where = "; the request was not sent, and can be repeated";
+  if (!is_unsent) where = fmt::format(" (transaction {})", to_hex0x(payment.transaction.value_or(Hash())));
+  if (payment.state == State::reverted || (is_unsent && failure.code == Code::execution_reverted))
+    return rpc::refuse(kReverted, failure.text + where, failure.data.empty() ? R"("0x")" : failure.data);
+  if (is_unsent) return refuse(kRefused, failure.text + where);
+  return refuse(kNeverExecuted, fmt::format("the payment is {}, and will never be executed{}", name_of(payment.state),
+                                            payment.failure ? ": " + failure.text : ""));
 }
 
 bool is_read_method(std::string_view method) {

@@ -16,11 +16,20 @@ struct PaymentRequest {
   SenderRequest request;  // without its reply
 };
 
-// Records invalid parameters and missing permissions in `params`. `header_key` is the Idempotency-Key header.
+struct GivenId {
+  std::optional<std::string> id;
+  std::uint64_t deadline_s = 0;
+};
+
+// Reads the ID and the deadline of the transaction object in the first parameter. `header_key` is the Idempotency-Key
+// header. Records errors in `params`.
+GivenId read_payment_id(const std::optional<std::string>& header_key, rpc::Params& params);
+
+// Records invalid parameters and missing permissions in `params`.
 PaymentRequest read_payment_request(const Caller& caller, TransactionKind kind, std::string_view method,
                                     const std::optional<std::string>& header_key, rpc::Params& params);
 
-rpc::Outcome render_payment(SenderRequest::Kind kind, const Result<void>& result, const outbox::Payment& payment);
+rpc::Outcome render_payment(SenderRequest::Kind kind, const Result<void>& result, const outbox::Payment& outcome);
 
 // Returns true for a node's methods that change nothing, and therefore pass through to it.
 bool is_read_method(std::string_view method);

@@ -12,8 +12,8 @@ using Kind = SenderRequest::Kind;
 using outbox::Payment;
 using outbox::State;
 
-constexpr std::chrono::seconds kReplyWithin{30};
-constexpr std::chrono::milliseconds kPauseMin{10}, kPauseMax{500}, kIdlePause{10'000};
+constexpr std::chrono::seconds kReplyWithin{30}, kBlockedAfter{5};
+constexpr std::chrono::milliseconds kPauseMin{10}, kPauseMax{500}, kIdlePause{5'000};
 constexpr std::size_t kQueueBytesMax = 64U << 20;
 
 std::size_t bytes_of(const Payment& payment) { return payment.call.input.size() + payment.call.abi.size(); }
@@ -57,6 +57,7 @@ void Sender::run(const std::stop_token& stop) {
   Gauge& pending = metrics_.gauge("hanse_signer_pending_payments", "Payments whose outcome is not known yet", labels);
   Gauge& failing = metrics_.gauge("hanse_signer_sender_failing", "1 while a node, the key or the disk fails", labels);
   std::chrono::milliseconds pause{};
+  Clock::time_point working_at = Clock::now();
   while (!stop.stop_requested()) {
     std::list<Waiting> arrived;
     {
@@ -69,12 +70,17 @@ void Sender::run(const std::stop_token& stop) {
     waiting_.splice(waiting_.end(), arrived);
     reply_unknown(progress.has_value(), progress ? "" : progress.error().text);
     if (problem) report(problem->text);
-    failing.set(!progress || (outbox_ && outbox_->is_failing()) ? 1 : 0);
+    failing.set(problem ? 1 : 0);
 
     const auto payments = outbox_ ? outbox_->store().open_payments().all() : std::span<const Payment>();
     pending.set(static_cast<double>(payments.size()));
     pause = progress.value_or(false) ? std::chrono::milliseconds() : std::clamp(2 * pause, kPauseMin, kPauseMax);
-    if (progress && payments.empty()) pause = kIdlePause;  // Another process may leave payments in the same directory.
+    if (!problem && payments.empty()) pause = kIdlePause;
+    // A payment with its own nonce may wait for its caller's earlier one.
+    const bool is_idle =
+        !problem && std::ranges::all_of(payments, [](const Payment& one) { return one.call.nonce.has_value(); });
+    if (is_idle || progress.value_or(false)) working_at = Clock::now() + pause;
+    is_blocked_ = Clock::now() - working_at >= kBlockedAfter;
     const std::lock_guard lock(mutex_);
     load_count_ = arrived_.size() + std::max(payments.size(), waiting_.size());
     load_bytes_ = 0;
@@ -92,13 +98,16 @@ Result<bool> Sender::run_round(std::list<Waiting>& arrived) {
   TRY(store(arrived));
   auto progress = outbox_->advance();
   if (progress.value_or(false)) reader_.prefer(outbox_->node_index());
-  TRY(reply_to_finished());
+  reply_to_finished();
 
   const std::string account = to_hex0x(options_.account);
-  for (const State state : {State::succeeded, State::reverted, State::rejected, State::cancelled})
-    raise_to(metrics_.counter("hanse_signer_payments_total", "Payments that have reached a final status",
-                              {{"account", account}, {"status", std::string(name_of(state))}}),
-             outbox_->store().finished_count(state));
+  const auto& finished = outbox_->store().finished();
+  for (const State state : {State::succeeded, State::reverted, State::cancelled, State::expired, State::not_sent})
+    metrics_
+        .counter("hanse_signer_payments_total", "Payments that have left the queue, including repeated ones",
+                 {{"account", account}, {"status", std::string(name_of(state))}})
+        .add(static_cast<std::uint64_t>(
+            std::ranges::count(finished, state, [](const auto& one) { return one.second.state; })));
   Counter& displaced =
       metrics_.counter("hanse_signer_displaced_total", "Transactions that expired, or whose nonce another writer used",
                        {{"account", account}});
@@ -108,53 +117,63 @@ Result<bool> Sender::run_round(std::list<Waiting>& arrived) {
   return progress;
 }
 
+// Returns true if the request must wait for an outcome. After one failed lookup, the others do not wait for the node.
+Result<bool> Sender::queue_or_answer(Waiting& one, const Result<outbox::Added>* added,
+                                     std::optional<Error>& lookup_error) {
+  SenderRequest& request = one.request;
+  const Payment& given = request.payment;
+  if (added != nullptr) {
+    if (*added) one.content = (*added)->content;
+    if (*added && !is_final((*added)->payment.state)) return true;
+    if (*added) request.reply(check_content((*added)->payment, one.content), (*added)->payment);
+    else request.reply(pass(*added), given);
+  } else if (request.kind == Kind::get) {
+    const outbox::Lookup found = lookup_error ? std::unexpected(*lookup_error) : outbox_->find(given.id);
+    if (!found) lookup_error = Error{Code::timeout, found.error().text};
+    if (!found) request.reply(std::unexpected(*lookup_error), given);
+    else if (const std::optional<Payment>& payment = *found) request.reply({}, *payment);
+    else request.reply(fail(Code::not_found, "there is no such payment"), given);
+  } else {
+    const Payment known = TRY(outbox_->store().find(given.id)).value_or(given);
+    const bool may_cancel = request.may_cancel_any || known.caller == given.caller || is_final(known.state);
+    const Result<void> cancelling = may_cancel ? outbox_->cancel(given.id, given.caller)
+                                               : fail(Code::refused, "the payment belongs to another caller");
+    if (cancelling) return true;
+    request.reply(cancelling, known);
+  }
+  return false;
+}
+
 // Moves the requests that need an outcome to `waiting_`, and answers the others.
 Result<void> Sender::store(std::list<Waiting>& arrived) {
   std::vector<Payment> payments;
-  for (Waiting& one : arrived) {
-    Payment& payment = one.request.payment;
-    // A cancellation reserves an unknown ID, because the payment's own request may still be on its way.
-    if (one.request.kind == Kind::cancel) payment.state = State::cancelled;
-    if (one.request.kind == Kind::get) continue;
-    payments.push_back(std::exchange(payment, {.id = payment.id, .caller = payment.caller}));
-  }
+  for (Waiting& one : arrived)
+    if (Payment& payment = one.request.payment; one.request.kind == Kind::send)
+      payments.push_back(std::exchange(payment, {.id = payment.id, .caller = payment.caller}));
   const auto results = TRY(outbox_->add(std::move(payments)));
+  std::optional<Error> lookup_error;
   for (auto result = results.begin(); !arrived.empty();) {
-    SenderRequest& request = arrived.front().request;
-    const Result<outbox::Added>* added = request.kind == Kind::get ? nullptr : &*result++;
-    const std::optional<Payment> known =
-        added != nullptr && *added ? (*added)->payment : TRY(outbox_->store().find(request.payment.id));
-    if (!known) {
-      request.reply(fail(Code::not_found, "there is no such payment"), request.payment);
-    } else if (request.kind == Kind::send && added != nullptr && !*added) {
-      request.reply(pass(*added), *known);
-    } else if (request.kind == Kind::get || known->state != State::pending) {
-      request.reply({}, *known);
-    } else if (request.kind == Kind::cancel && !request.may_cancel_any && known->caller != request.payment.caller) {
-      request.reply(fail(Code::refused, "the payment belongs to another caller"), *known);
-    } else {
-      if (request.kind == Kind::cancel) TRY(outbox_->cancel(known->id));
+    const Result<outbox::Added>* added = arrived.front().request.kind == Kind::send ? &*result++ : nullptr;
+    if (TRY(queue_or_answer(arrived.front(), added, lookup_error)))
       waiting_.splice(waiting_.end(), arrived, arrived.begin());
-      continue;
-    }
-    arrived.pop_front();
+    else arrived.pop_front();
   }
   return {};
 }
 
-Result<void> Sender::reply_to_finished() {
-  for (auto one = waiting_.begin(); one != waiting_.end();) {
-    const std::string& id = one->request.payment.id;
-    const bool is_open = outbox_->store().open_payments().find(id) != nullptr;
-    const std::optional<Payment> payment = is_open ? std::nullopt : TRY(outbox_->store().find(id));
-    if (!payment || payment->state == State::pending) {
-      ++one;
-      continue;
-    }
-    one->request.reply({}, *payment);
-    one = waiting_.erase(one);
-  }
-  return {};
+void Sender::reply_to_finished() {
+  bool can_look_up = true;
+  waiting_.remove_if([&](Waiting& one) {
+    const std::string& id = one.request.payment.id;
+    if (outbox_->store().open_payments().find(id) != nullptr) return false;
+    if (!can_look_up && !outbox_->store().finished().contains(id)) return false;
+    const outbox::Lookup found = outbox_->find(id);
+    can_look_up &= found.has_value();
+    const Payment payment = found.value_or(std::nullopt).value_or(Payment());
+    if (payment.state == State::pending) return false;
+    one.request.reply(one.request.kind == Kind::send ? check_content(payment, one.content) : Result<void>(), payment);
+    return true;
+  });
 }
 
 // The requests are in the order of their deadlines.

@@ -3,6 +3,7 @@
 // Drives one account's outbox on its own thread. Requests are stored in batches, so that many share one disk sync.
 #pragma once
 
+#include <atomic>
 #include <condition_variable>
 #include <list>
 #include <mutex>
@@ -16,8 +17,9 @@ namespace hanse::signer {
 
 struct SenderRequest {
   enum class Kind : std::uint8_t { send, get, cancel };
-  // Receives the final payment, or its current state after a `get`; or else an error. in_use: the ID has other content.
-  // not_found: a `get` of an unknown ID. refused: nothing was stored. timeout: the outcome is unknown.
+  // Receives the payment once it has left the queue, or its current state after a `get`; or else an error.
+  // in_use: the ID has other content. not_found: a `get` of an unknown ID. refused: nothing was stored. timeout: the
+  // outcome is unknown.
   using Reply = std::move_only_function<void(Result<void>, const outbox::Payment&)>;
 
   Kind kind = Kind::send;
@@ -34,18 +36,22 @@ class Sender {
 
   // Thread-safe. If the queue is full, it replies immediately with `refused`.
   void push(SenderRequest request);
+  // Thread-safe. Returns true if the nodes, the key or the disk have kept it from sending for some seconds.
+  bool is_blocked() const { return is_blocked_; }
 
  private:
   struct Waiting {
     SenderRequest request;
     std::chrono::steady_clock::time_point deadline;
+    Hash content = {};  // As in outbox::Added.
   };
 
   void run(const std::stop_token& stop);
   // Returns true if there was progress.
   Result<bool> run_round(std::list<Waiting>& arrived);
   Result<void> store(std::list<Waiting>& arrived);
-  Result<void> reply_to_finished();
+  Result<bool> queue_or_answer(Waiting& one, const Result<outbox::Added>* added, std::optional<Error>& lookup_error);
+  void reply_to_finished();
   void reply_unknown(bool only_overdue, const std::string& cause);
   void report(const std::string& problem);
 
@@ -58,6 +64,7 @@ class Sender {
   std::condition_variable_any wakeup_;
   std::list<Waiting> arrived_;
   std::size_t load_count_ = 0, load_bytes_ = 0;  // of the queued requests and the pending payments
+  std::atomic<bool> is_blocked_ = false;
 
   // Only the thread uses these.
   std::optional<outbox::Outbox> outbox_;

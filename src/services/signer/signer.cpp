@@ -2,9 +2,6 @@
 // Copyright the Hanse authors
 #include "services/signer/signer.hpp"
 
-#include <fcntl.h>
-#include <unistd.h>
-
 #include <atomic>
 #include <mutex>
 #include <set>
@@ -16,9 +13,9 @@
 #include "keys/device/device_key.hpp"
 #include "net/http/http_server.hpp"
 #include "net/tls/tls.hpp"
-#include "os/files.hpp"
 #include "services/signer/node_reader.hpp"
 #include "services/signer/payment_methods.hpp"
+#include "services/signer/signature_log.hpp"
 
 namespace hanse::signer {
 namespace {
@@ -93,7 +90,7 @@ Result<Bytes> sign_for_caller(const KeyPair& key, Transaction tx) {
   if (tx.kind == TransactionKind::web3) return signed_with(key, [&] { return sign_web3_transaction(key, tx); });
   return signed_with(key, [&] {
     return sdk::sign_native({key, tx.sender}, {tx.chain_text, tx.group_text, tx.block_limit, tx.to, tx.value, tx.input,
-                                               tx.gas_limit, tx.abi});
+                                               tx.gas_limit, tx.abi, tx.nonce_text + sdk::random_nonce()});
   });
 }
 
@@ -101,17 +98,6 @@ std::optional<std::string> idempotency_header(const net::HttpRequest& request) {
   for (const net::HttpField& field : request.fields)
     if (net::equal_ignoring_case(field.name, "Idempotency-Key")) return field.value;
   return std::nullopt;
-}
-
-// A batch may also contain payments, so a read that is too large must fail alone.
-rpc::Reply within_budget(std::shared_ptr<std::atomic<std::size_t>> used_bytes, rpc::Reply reply) {
-  static constexpr std::size_t kReadBytesMax = 25'000'000;
-  return [used_bytes = std::move(used_bytes), reply = std::move(reply)](rpc::Outcome outcome) mutable {
-    *used_bytes += outcome ? outcome->size() : outcome.error().data.size();
-    if (*used_bytes > kReadBytesMax)
-      outcome = rpc::refuse(kNotSigned, fmt::format("the responses to one request exceed {} bytes", kReadBytesMax));
-    reply(std::move(outcome));
-  };
 }
 
 std::string_view token_of(const net::HttpRequest& request) {
@@ -130,7 +116,6 @@ struct Signer::Impl {
     io.stop();
     senders.clear();
     reader.reset();
-    if (log >= 0) ::close(log);
   }
   void handle(net::HttpRequest request, net::HttpReply reply);
   void serve(const Caller& caller, const net::HttpRequest& request, net::HttpReply reply);
@@ -139,9 +124,9 @@ struct Signer::Impl {
   std::optional<Caller> caller_of(const net::HttpRequest& request);
   void dispatch(const Caller& caller, const net::HttpRequest& request, std::string_view method, rpc::Params& params,
                 rpc::Reply reply);
-  rpc::Outcome answer(const Caller& caller, const std::string& peer, std::string_view method,
-                      rpc::Params& params) const;
-  Result<void> write_log(const std::string& lines) const;
+  rpc::Outcome answer(const Caller& caller, const net::HttpRequest& request, std::string_view method,
+                      rpc::Params& params);
+  net::HttpResponse health() const;
   void start_senders(const SignerConfig& config);
   Result<Bytes> sign_draft(const outbox::Draft& draft);
   std::vector<Result<Bytes>> sign_drafts(std::span<const outbox::Draft> drafts);
@@ -153,7 +138,7 @@ struct Signer::Impl {
   std::optional<NodeReader> reader;
   std::mutex callers_mutex;
   std::vector<Caller> callers;
-  int log = -1;
+  SignatureLog log;
   std::set<Address> failing_keys;  // Used only on the `io` thread.
   std::atomic<std::size_t> at_devices = 0;
   std::atomic<bool> is_stopping = false;
@@ -170,8 +155,8 @@ std::optional<Caller> Signer::Impl::caller_of(const net::HttpRequest& request) {
   return found == callers.end() ? std::nullopt : std::optional(*found);
 }
 
-rpc::Outcome Signer::Impl::answer(const Caller& caller, const std::string& peer, std::string_view method,
-                                  rpc::Params& params) const {
+rpc::Outcome Signer::Impl::answer(const Caller& caller, const net::HttpRequest& request, std::string_view method,
+                                  rpc::Params& params) {
   if (method == "eth_accounts") {
     JsonWriter json;
     json.begin_array();
@@ -184,35 +169,35 @@ rpc::Outcome Signer::Impl::answer(const Caller& caller, const std::string& peer,
                            ? "the signer does not serve this method"
                            : "unknown method; use eth_accounts, eth_signTransaction or hanse_signTransaction, or add "
                              "[sender] rpc to signer.ini");
-  const Transaction tx = method.starts_with("eth") ? read_web3(params) : read_native(params);
+  Transaction tx = method.starts_with("eth") ? read_web3(params) : read_native(params);
+  const GivenId given = read_payment_id(idempotency_header(request), params);
   if (!params.ok()) return params.refusal();
+  if (given.id && keys.contains(tx.sender)) {
+    if (tx.kind == TransactionKind::web3) tx.type = std::max<std::uint8_t>(tx.type, 1);
+    add_payment_tag({payment_key(keys.at(tx.sender).suite, *given.id), given.deadline_s}, tx);
+  }
   const auto allowed = check_rights(caller, tx);
   const Result<Bytes> signed_bytes = allowed ? sign_for_caller(keys.at(tx.sender), tx) : pass(allowed);
   const Suite suite = allowed ? keys.at(tx.sender).suite : Suite::standard;
-  if (const auto logged = write_log(log_line(caller.name, "peer", peer, tx, signed_bytes, suite)); !logged)
+  if (const auto logged = log.append(log_line(caller.name, "peer", request.peer, tx, signed_bytes, suite)); !logged)
     return rpc::refuse(kNotSigned, logged.error().text);
   if (!signed_bytes) return rpc::refuse(kNotSigned, signed_bytes.error().text);
   return JsonWriter().hex(*signed_bytes).take();
 }
 
-Result<void> Signer::Impl::write_log(const std::string& lines) const {
-  if (::write(log, lines.data(), lines.size()) == std::ssize(lines) && ::fdatasync(log) == 0) return {};
-  return fail(Code::io, "signing is unavailable because signed.log cannot be written");
-}
-
 // The permissions are checked again, because they may have changed and the fee counts towards the limit.
 Result<Bytes> Signer::Impl::sign_draft(const outbox::Draft& draft) {
-  if (!draft.is_cancellation) {
+  using enum outbox::Draft::Kind;
+  if (draft.kind == call || draft.kind == reservation) {
     const std::lock_guard lock(callers_mutex);
-    const auto caller = std::ranges::find(callers, draft.caller, &Caller::name);
-    if (caller == callers.end()) return fail(Code::bad_request, "caller {} has been removed", draft.caller);
-    Transaction terms{.kind = draft.tx.kind, .sender = draft.tx.sender, .to = draft.tx.to, .value = draft.tx.value};
-    terms.gas_limit = draft.tx.gas_limit + (keys.at(terms.sender).device ? outbox::kDeviceMarkerGas : 0);
-    terms.gas_price = draft.tx.gas_price;
-    if (const auto allowed = check_rights(*caller, terms); !allowed)
+    const auto found = std::ranges::find(callers, draft.caller, &Caller::name);
+    if (found == callers.end()) return fail(Code::bad_request, "caller {} has been removed", draft.caller);
+    Caller caller = *found;
+    if (draft.kind == reservation) caller.receivers.clear();
+    if (const auto allowed = check_rights(caller, draft.tx); !allowed)
       return fail(Code::bad_request, "{}", allowed.error().text);
   }
-  return outbox::sign_uniquely(keys.at(draft.tx.sender), draft.tx);
+  return outbox::sign_draft(keys.at(draft.tx.sender), draft);
 }
 
 std::vector<Result<Bytes>> Signer::Impl::sign_drafts(std::span<const outbox::Draft> drafts) {
@@ -221,10 +206,10 @@ std::vector<Result<Bytes>> Signer::Impl::sign_drafts(std::span<const outbox::Dra
   for (const outbox::Draft& draft : drafts) {
     const Result<Bytes>& bytes = results.emplace_back(sign_draft(draft));
     if (!bytes && bytes.error().code != Code::bad_request) break;
-    lines += log_line(draft.caller, draft.is_cancellation ? "cancels" : "payment", draft.id, draft.tx, bytes,
-                      keys.at(draft.tx.sender).suite);
+    lines += log_line(draft.caller, draft.kind == outbox::Draft::Kind::call ? "payment" : "cancels", draft.id, draft.tx,
+                      bytes, keys.at(draft.tx.sender).suite);
   }
-  if (const auto logged = write_log(lines); !logged) results.assign(1, pass(logged));
+  if (const auto logged = log.append(lines); !logged) results.assign(1, pass(logged));
   results.resize(drafts.size(), Result<Bytes>(results.back()));
   return results;
 }
@@ -235,7 +220,6 @@ void Signer::Impl::start_senders(const SignerConfig& config) {
   sent_kind = sender.group.empty() ? TransactionKind::web3 : TransactionKind::native;
   reader.emplace(sender.nodes);
   outbox::Options options{.directory = config.folder + "/outbox", .sign = std::bind_front(&Impl::sign_drafts, this)};
-  options.retention_days = sender.retention_days;
   for (const net::ServerUrl& url : sender.nodes)
     options.nodes.push_back(outbox::connector(url, sender.group, kNodeTimeoutMs));
   for (const auto& [account, key] : keys) {
@@ -261,7 +245,7 @@ void Signer::Impl::dispatch(const Caller& caller, const net::HttpRequest& reques
     const std::string given = params.all_as_json();
     reader->forward({std::string(method), given.empty() ? "[]" : given}, std::move(reply));
   } else {
-    reply(answer(caller, request.peer, method, params));
+    reply(answer(caller, request, method, params));
   }
 }
 
@@ -276,10 +260,15 @@ void Signer::Impl::check_devices() {
   io.at(0).after(kDeviceCheckInterval, [this] { check_devices(); });
 }
 
+net::HttpResponse Signer::Impl::health() const {
+  const auto blocked_count = std::ranges::count_if(senders, [](const auto& one) { return one.second.is_blocked(); });
+  return {.status = failing_keys.empty() && blocked_count == 0 ? 200 : 503,
+          .body = fmt::format(R"({{"keys":{},"keys_in_trouble":{},"accounts_blocked":{}}})", keys.size(),
+                              failing_keys.size(), blocked_count)};
+}
+
 void Signer::Impl::handle(net::HttpRequest request, net::HttpReply reply) {
-  if (request.method == "GET" && request.target == "/healthz")
-    return reply({.status = failing_keys.empty() ? 200 : 503,
-                  .body = fmt::format(R"({{"keys":{},"keys_in_trouble":{}}})", keys.size(), failing_keys.size())});
+  if (request.method == "GET" && request.target == "/healthz") return reply(health());
   if (request.method == "GET" && request.target == "/metrics" && (request.is_from_loopback || caller_of(request)))
     return reply({.content_type = "text/plain; version=0.0.4", .body = metrics.render()});
   if (request.method == "OPTIONS") return reply({.status = 204, .content_type = "", .fields = kCrossOrigin});
@@ -316,12 +305,9 @@ void Signer::Impl::serve_on_device_thread(Caller caller, net::HttpRequest reques
 }
 
 void Signer::Impl::serve(const Caller& caller, const net::HttpRequest& request, net::HttpReply reply) {
-  const auto read_bytes = std::make_shared<std::atomic<std::size_t>>();  // shared with the reads' replies
-  const rpc::JsonRpc rpc({.batch_count_max = kBatchCountMax, .batch_reply_bytes_max = SIZE_MAX},
+  const rpc::JsonRpc rpc({.batch_count_max = kBatchCountMax},
                          [&](std::string_view method, rpc::Params& params, rpc::Reply done) {
-                           dispatch(
-                               caller, request, method, params,
-                               is_read_method(method) ? within_budget(read_bytes, std::move(done)) : std::move(done));
+                           dispatch(caller, request, method, params, std::move(done));
                          });
   rpc.handle(request.body, [reply = std::move(reply)](std::string body) mutable {
     reply({.fields = kCrossOrigin, .body = std::move(body)});
@@ -336,9 +322,7 @@ Result<std::unique_ptr<Signer>> Signer::start(SignerConfig config, std::map<Addr
   Impl& impl = *signer->impl_;
   impl.keys = std::move(keys);
   TRY(signer->set_callers(std::move(config.callers)));
-  const std::string log_file = config.folder + "/signed.log";
-  impl.log = ::open(log_file.c_str(), O_WRONLY | O_APPEND | O_CREAT | O_CLOEXEC, kSecretMode);
-  if (impl.log < 0) return fail(Code::io, "{}: {}", log_file, std::strerror(errno));
+  TRY(impl.log.open(config.folder + "/signed.log"));
   net::HttpServerConfig http{
       .host = config.listen_host, .port = config.port, .refusal_fields = kCrossOrigin, .plain = net::Plain::loopback};
   http.limits.body_bytes_max = 3 * kTransactionBytesMax;

@@ -6,8 +6,8 @@
 //   hanse_signTransaction     [transaction, chain, group, block limit, abi]: those of a FISCO BCOS transaction
 // With nodes in its configuration, it also has the methods of payment_methods.hpp, and passes reads on to the nodes.
 // GET /metrics needs a token unless it comes over loopback. GET /healthz needs none, and returns 503 while a key's
-// device is failing. Each signature, and each transaction rejected for lack of permission, is durably logged as a JSON
-// line in signed.log before the response is sent.
+// device is failing or an account cannot send. Each signature, and each transaction rejected for lack of permission, is
+// durably logged as a JSON line in signed.log before the response is sent.
 #pragma once
 
 #include <map>

@@ -43,7 +43,9 @@ Result<Caller> read_caller(ConfigFile& file, const std::string& name) {
   if (is_unlimited && (!receivers.empty() || !value_max->is_zero()))
     return std::unexpected(file.error_at(section, "unlimited", "cannot be combined with `to` or `value_max`"));
   const auto may_read = TRY(file.flag_or(section, "reads", false));
-  return Caller{name, *token_hash, std::move(accounts), std::move(receivers), *value_max, is_unlimited, may_read};
+  const auto may_omit_ids = TRY(file.flag_or(section, "allow_missing_ids", false));
+  return Caller{name,         *token_hash, std::move(accounts), std::move(receivers), *value_max,
+                is_unlimited, may_read,    may_omit_ids};
 }
 
 Result<SenderConfig> read_sender(ConfigFile& file, const std::string& folder) {
@@ -54,7 +56,7 @@ Result<SenderConfig> read_sender(ConfigFile& file, const std::string& folder) {
     if (const auto valid = net::check_server_url(sender.nodes.back()); !valid)
       return std::unexpected(file.error_at("sender", "rpc", "is invalid: " + valid.error().text));
   }
-  sender.retention_days = TRY(file.number_or("sender", "retention_days", sender.retention_days, 1, 36'500));
+  std::ignore = file.find("sender", "retention_days");  // Stored files have this key, which has no effect.
   sender.queue_count_max = TRY(file.number_or("sender", "queue_count_max", sender.queue_count_max, 1, 1'000'000));
   return sender;
 }
@@ -98,7 +100,7 @@ std::string section_of(const Caller& caller) {
   return fmt::format("\n[caller.{}]\ntoken_sha256 = {}\naccounts = {}\nto = {}\nvalue_max = {}\nunlimited = {}\n",
                      caller.name, to_hex(caller.token_hash), joined_addresses(caller.accounts),
                      joined_addresses(caller.receivers), caller.value_max.to_decimal(), caller.is_unlimited) +
-         (caller.may_read ? "reads = true\n" : "");
+         (caller.may_read ? "reads = true\n" : "") + (caller.may_omit_ids ? "allow_missing_ids = true\n" : "");
 }
 
 Result<void> check_rights(const Caller& caller, const Transaction& tx) {

@@ -21,13 +21,13 @@ struct Caller {
   // Removes the recipient and value limits, and allows FISCO BCOS transactions. Their hash concatenates fields without
   // lengths, so a caller who chooses the input can make one signature valid for another recipient and value.
   bool is_unlimited = false;
-  bool may_read = false;  // Its reads pass through to the nodes, with the signer's credentials.
+  bool may_read = false;      // Its reads pass through to the nodes, with the signer's credentials.
+  bool may_omit_ids = false;  // It may send a payment with neither an ID nor a nonce, which a retry makes again.
 };
 
 struct SenderConfig {
-  std::vector<net::ServerUrl> nodes;  // If there are none, the signer only signs.
-  std::string group;                  // If it is set, the nodes' ports are FISCO BCOS ports.
-  std::uint64_t retention_days = 90;
+  std::vector<net::ServerUrl> nodes;     // If there are none, the signer only signs.
+  std::string group;                     // If it is set, the nodes' ports are FISCO BCOS ports.
   std::size_t queue_count_max = 10'000;  // per account
 };
 

@@ -116,7 +116,7 @@ Result<std::string> allow_caller(const SignerOptions& options) {
   if (text.contains("[caller." + options.caller + "]"))
     return fail(Code::in_use, "{} already has a caller {}; delete its section to replace it", file, options.caller);
   text += section_of({options.caller, sha256(as_bytes(token)), std::move(accounts), std::move(receivers), *value_max,
-                      options.is_unlimited, options.may_read});
+                      options.is_unlimited, options.may_read, options.may_omit_ids});
   TRY(parse_signer_config(text, options.folder));
   TRY(write_small_file(file, text, kSecretMode));
   return token;

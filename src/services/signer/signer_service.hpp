@@ -23,7 +23,7 @@ struct SignerOptions {
   // These describe a caller and its rights.
   std::string caller, value_max = "0";
   std::vector<std::string> signs_as, receivers;
-  bool is_unlimited = false, may_read = false;
+  bool is_unlimited = false, may_read = false, may_omit_ids = false;
 
   client::Endpoint endpoint;  // for serve_application()
 };

@@ -6,7 +6,7 @@ import { randomUUID } from 'node:crypto';
 import { isDeepStrictEqual } from 'node:util';
 import type { Hex, TransactionReceipt } from 'viem';
 import type { Chain, ContractName, Party } from './chain.ts';
-import { TransactionError } from './signer.ts';
+import { plainKey, TransactionError } from './signer.ts';
 
 export class Operation {
   transactionHash?: Hex;
@@ -29,7 +29,8 @@ export class Operations {
   constructor(private readonly chain: Chain) {}
 
   /** Runs `work`, unless it has already succeeded for this key. Run one operation at a time. */
-  async run(key: string = randomUUID(), request: unknown, work: (operation: Operation) => Promise<void>): Promise<void> {
+  async run(header: string = randomUUID(), request: unknown, work: (operation: Operation) => Promise<void>): Promise<void> {
+    const key = plainKey(header);
     const operation = this.byKey.get(key) ?? new Operation(this.chain, key, request, await this.chain.now());
     this.byKey.set(key, operation);
     if (!isDeepStrictEqual(operation.request, request)) {

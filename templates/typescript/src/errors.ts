@@ -12,7 +12,7 @@ export const ERROR_RESPONSES = {
   400: { description: 'An argument is invalid.', ...BODY },
   404: { description: 'There is no contract at this address.', ...BODY },
   409: { description: 'The Idempotency-Key was used for a different transaction.', ...BODY },
-  422: { description: 'The contract reverted, or the transaction was rejected. This is final for the key.', ...BODY },
+  422: { description: 'The contract reverted, or the transaction was rejected or cancelled.', ...BODY },
   502: { description: 'Reading from the node failed.', ...BODY },
   503: { description: 'The signer is busy, or does not permit the transaction.', ...BODY },
   504: { description: 'The outcome is unknown. Repeat the request with the same Idempotency-Key.', ...BODY },

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
 // Sends transactions through `hanse signer`. The signer assigns the nonce, stores each transaction before sending it,
-// and resends it until the outcome is final. An idempotency key that it already knows gets the first outcome again.
+// and resends it until it is in a block. The ledger remembers each idempotency key, so a repeat gets the first outcome.
 import { spawn } from 'node:child_process';
 import { createHash, randomUUID } from 'node:crypto';
 import { once } from 'node:events';
@@ -22,28 +22,39 @@ export interface SendOptions {
 export const KEY_HEADER = { type: 'object', properties: { 'idempotency-key': { type: 'string', pattern: '^[ -~]{1,128}$' } } };
 export type KeyHeader = { 'idempotency-key'?: string };
 
-/** `statusCode` is an HTTP status. Below 500, repeating is pointless; from 500, repeat with the same key. */
+/** Returns the one spelling of a key. The standard form of the header is a quoted string. */
+export function plainKey(key: string): string {
+  const quoted = /^"((?:[^"\\]|\\["\\])*)"$/.exec(key.trim());
+  return quoted ? plainKey(quoted[1].replace(/\\(.)/g, '$1')) : key.trim();
+}
+
+/** `statusCode` is an HTTP status. From 500, the outcome is unknown. Repeating with the same key is always safe. */
 export class TransactionError extends Error {
   constructor(
     readonly statusCode: number,
     message: string,
     readonly idempotencyKey: string,
     readonly transactionHash?: Hex,
-    /** What the contract returned, if it reverted before the transaction was sent. */
+    /** What the contract returned, if it reverted. */
     readonly revertData?: Hex,
   ) {
     super(message);
   }
 }
 
+interface Payment {
+  status: string;
+  transactionHash?: Hex;
+}
+
 interface RpcResponse<Result> {
   result?: Result;
-  error?: { code: number; message: string; data?: Hex | { transactionHash: Hex | null } };
+  error?: { code: number; message: string; data?: Hex | Payment };
 }
 
 const STATUS_BY_CODE: Record<number, number> = {
-  3: 422, // The gas estimate reverted.
-  [-32003]: 422, // The transaction was rejected or cancelled, and will never be executed.
+  3: 422, // The transaction or its gas estimate reverted.
+  [-32003]: 422, // The transaction was cancelled or has expired, and will never be executed.
   [-32004]: 409, // The key was used with other content.
   [-32602]: 400, // A parameter is invalid.
   [-32000]: 503, // The signer is busy, or does not permit the transaction.
@@ -104,25 +115,30 @@ export class Signer {
     { to, data, value = 0n }: { to?: string; data?: string; value?: bigint },
     { key = randomUUID(), step }: SendOptions = {},
   ): Promise<Receipt> {
-    const idempotencyKey = step ? createHash('sha256').update(`${step}\n${key}`).digest('hex') : key;
+    const idempotencyKey = step ? createHash('sha256').update(`${step}\n${plainKey(key)}`).digest('hex') : key;
     const transaction = { from: this.address, to, data, value: `0x${value.toString(16)}`, idempotencyKey };
     const { result: hash, error } = await request<Hex>(this.url, 'eth_sendTransaction', transaction);
+    if (error?.code === 3) {
+      // Only a revert in a block is final for the key.
+      const { result: payment } = await request<Payment>(this.url, 'hanse_getPayment', this.address, idempotencyKey);
+      throw toTransactionError(error, key, payment?.status === 'reverted' ? payment.transactionHash : undefined);
+    }
     if (!hash) throw toTransactionError(error, key);
 
     // The signer may read from a node that is slightly behind the one that reported the outcome.
     for (const deadline = Date.now() + 5000; Date.now() < deadline; await sleep(100)) {
       const { result: receipt } = await request<Receipt>(this.url, 'eth_getTransactionReceipt', hash);
-      if (receipt?.status === '0x1') return receipt;
-      if (receipt) throw new TransactionError(422, `Transaction ${hash} reverted.`, key, hash);
+      if (receipt) return receipt;
     }
     throw new TransactionError(UNKNOWN, `Transaction ${hash} is final, but its receipt is unavailable. ${REPEAT}`, key, hash);
   }
 }
 
-function toTransactionError(error: RpcResponse<unknown>['error'], key: string): TransactionError {
+function toTransactionError(error: RpcResponse<unknown>['error'], key: string, revertedHash?: Hex): TransactionError {
   if (!error) return new TransactionError(UNKNOWN, `The signer did not respond. ${REPEAT}`, key);
   const { code, message, data } = error;
   const status = STATUS_BY_CODE[code] ?? UNKNOWN;
-  if (typeof data === 'string') return new TransactionError(status, message, key, undefined, data);
+  if (typeof data === 'string') return new TransactionError(status, message, key, revertedHash, data);
+  if (data?.status === 'not_sent') return new TransactionError(422, message, key); // For example, it lacked funds.
   return new TransactionError(status, message, key, data?.transactionHash ?? undefined);
 }

@@ -80,7 +80,8 @@ function noteEnded(chain) {
 }
 
 // For Chain.make(): the features that a stored group lacks if it has execution rules v1, or no state tries either.
-export const kSinceExecutionV2 = ['execution_v2', 'messages_v2', 'wasm', 'tx_identity_v2', 'confidential_payments', 'timed_governance'];
+export const kSinceExecutionV2 = ['execution_v2', 'messages_v2', 'wasm', 'tx_identity_v2', 'confidential_payments', 'timed_governance',
+  'payment_ids'];
 export const kSinceStateTries = ['state_trie', 'ethereum_header', 'privacy_contracts', ...kSinceExecutionV2];
 
 export class Chain {

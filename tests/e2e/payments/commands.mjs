@@ -2,7 +2,9 @@
 // Copyright the Hanse authors
 // The commands that send, and what a node says about the transactions that it has accepted.
 import assert from 'node:assert/strict';
-import { accounts, rpc, transfer, until } from '../harness/chain.mjs';
+import { rmSync } from 'node:fs';
+import { join } from 'node:path';
+import { accounts, ethers, rpc, transfer, until } from '../harness/chain.mjs';
 import { balanceOf, command, payee, Signer, startProxy } from './fixture.mjs';
 
 /** @typedef {import('../harness/chain.mjs').Chain} Chain */
@@ -19,21 +21,20 @@ async function neverOffersAnAcceptedNonce(url) {
 }
 
 /** @param {string} url */
-async function hasStrictNonces(url) {
+async function keepsAWaitingPayment(url) {
   const waiting = await transfer(accounts[4], 5, payee(1));
   await assert.rejects(rpc(url, 'eth_sendRawTransactionSync', waiting, '0x32'), /nonce gap.*nonce 0 has not been sent/);
-  await assert.rejects(rpc(url, 'eth_sendRawTransaction', waiting), /already known/);
+  assert.equal(await rpc(url, 'eth_sendRawTransaction', waiting), ethers.keccak256(waiting));
   await assert.rejects(rpc(url, 'eth_sendRawTransaction', await transfer(accounts[4], 5, payee(2))), /underpriced/);
   await rpc(url, 'eth_sendRawTransaction', await transfer(accounts[4], 5, accounts[4].address, 0n));
 }
 
 /** Two nodes, so that stopping one takes the quorum away. @param {Chain} chain */
 export async function commands(chain) {
-  chain.configure(0, 'limits', 'strict_nonces', 'yes');
   chain.start();
   const url = chain.web3(0), from = ['--from', 'test0', '--rpc', url];
   await neverOffersAnAcceptedNonce(url);
-  await hasStrictNonces(url);
+  await keepsAWaitingPayment(url);
 
   const parallel = await Promise.all(Array.from({ length: 8 }, () => command(chain, 'transfer', payee(3), '100', ...from)));
   assert.deepEqual(parallel.map(({ status }) => status), Array(8).fill(0), parallel.map(({ stderr }) => stderr).join());
@@ -45,8 +46,21 @@ export async function commands(chain) {
   const runs = await Promise.all([lossy, lossy, url].map(target => command(chain, ...invoice, '--rpc', target)));
   assert.deepEqual(runs.map(({ status, stdout }) => [status, stdout]), Array(3).fill([0, runs[0].stdout]));
   assert.match((await command(chain, ...invoice.map(word => (word === '5' ? '6' : word)), '--rpc', url)).stderr, /already used for another payment/);
-  assert.match((await command(chain, ...invoice, '--rpc', chain.native(0), '--group', 'group0')).stderr, /other API/);
+  rmSync(join(chain.dir, '../.hanse/outbox'), { recursive: true });
+  assert.equal((await command(chain, ...invoice, '--rpc', chain.native(0), '--group', 'group0')).stdout, runs[0].stdout);
   assert.equal(await balanceOf(url, payee(4)), 5);
+
+  // A command without an ID is killed after it has sent. The next equal one shows that payment, and the third pays again.
+  /** @type {ReturnType<typeof command> | undefined} */
+  let killed;
+  const fatal = await startProxy(url, body => (body.includes('sendRaw') && killed?.interrupt(), 'pass'));
+  const unnamed = ['transfer', payee(7), '3', '--from', 'test0', '--rpc'];
+  killed = command(chain, ...unnamed, fatal);
+  assert.notEqual((await killed).status, 0);
+  for (const total of [3, 6]) {
+    assert.equal((await command(chain, ...unnamed, url)).status, 0);
+    assert.equal(await balanceOf(url, payee(7)), total);
+  }
 
   // The first payment fills the proposal that cannot be decided, so the second can still be replaced.
   chain.run('chain', 'stop', `${chain.dir}/node1`);

@@ -7,7 +7,7 @@ import { appendFileSync, readFileSync, writeFileSync } from 'node:fs';
 import { createServer } from 'node:http';
 import { join } from 'node:path';
 import { text as readText } from 'node:stream/consumers';
-import { get, hanse, post, rpc, until } from '../harness/chain.mjs';
+import { ethers, get, hanse, post, root, rpc, until } from '../harness/chain.mjs';
 import { freePorts } from '../harness/ports.mjs';
 
 /** @typedef {import('../harness/chain.mjs').Chain} Chain */
@@ -28,13 +28,19 @@ export function command(chain, ...args) {
   return Object.assign(ended, { interrupt: () => child.kill('SIGINT') });
 }
 
-/** Forwards to a node. `fate` decides for each body. @param {string} url @param {(body: string) => string} fate */
-export async function startProxy(url, fate) {
+/**
+ * Forwards to a node. `fate` decides for each body. With 'answer stale', it forwards to `staleUrl` as well, and returns
+ * that response.
+ * @param {string} url @param {(body: string) => string} fate
+ */
+export async function startProxy(url, fate, staleUrl = url) {
   const server = createServer(async (incoming, outgoing) => {
     try {
       const body = await readText(incoming), decided = fate(body);
       if (decided === 'lose request') throw new Error(decided);
-      const { text } = await post(url, body, 60_000);
+      if (decided === 'be busy') return void outgoing.writeHead(503).end();
+      if (decided === 'repeat request' || decided === 'answer stale') await post(url, body, 60_000);
+      const { text } = await post(decided === 'answer stale' ? staleUrl : url, body, 60_000);
       if (decided === 'lose response') throw new Error(decided);
       outgoing.setHeader('content-type', 'application/json').end(text);
     } catch { outgoing.destroy(); }
@@ -43,6 +49,17 @@ export async function startProxy(url, fate) {
   await once(server.listen(0, '127.0.0.1'), 'listening');
   return `http://127.0.0.1:${/** @type {import('node:net').AddressInfo} */ (server.address()).port}`;
 }
+
+/** Returns the access list that carries an ID. @param {string} id */
+export const accessListOf = (id, deadline = 0) => [
+  { address: ethers.toBeHex(0x1100, 20), storageKeys: [ethers.id(id)] },
+  ...(deadline ? [{ address: ethers.toBeHex(0x1101, 20), storageKeys: [ethers.toBeHex(deadline, 32)] }] : []),
+];
+
+/** Returns the manual's code examples in a language. @param {string} language */
+export const examplesIn = language =>
+  [...readFileSync(join(root, 'docs/develop/exactly-once.md'), 'utf8').matchAll(new RegExp(`^\`{3}${language}\\n([^]*?)^\`{3}`, 'gm'))]
+    .map(match => match[1]);
 
 export class Signer {
   /** @type {import('node:child_process').ChildProcess} */ process;
@@ -71,8 +88,9 @@ export class Signer {
     return `${this.base}/key/${this.chain.json('signer', 'allow', this.dir, name, '--from', this.account, ...rights).token}`;
   }
 
-  async start() {
-    this.process = spawn(hanse, ['signer', 'run', this.dir, '--password-file', join(this.dir, '../password')], { stdio: 'ignore' });
+  /** @param {NodeJS.ProcessEnv} [env] */
+  async start(env) {
+    this.process = spawn(hanse, ['signer', 'run', this.dir, '--password-file', join(this.dir, '../password')], { stdio: 'ignore', env });
     this.process.unref();
     await until('the signer answers', 30_000, () => get(`${this.base}/healthz`).catch(() => false));
     return this;

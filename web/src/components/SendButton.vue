@@ -11,7 +11,7 @@ import { group, link, may, status } from '../api/node';
 import { useAction } from '../api/query';
 import type { Transaction } from '../api/types';
 import { account } from '../keys/accounts';
-import { decided, submit, type Order } from '../keys/send';
+import { decided, submit, type Order, type Submitted } from '../keys/send';
 import { short } from '../text/format';
 import { t } from '../text/language';
 import { NButton } from '../ui';
@@ -28,7 +28,10 @@ const props = defineProps<{
 const emit = defineEmits<{ begin: [] }>();
 const action = useAction(),
   isSimulating = shallowRef(false);
-const sent = shallowRef<{ hash: string; transaction?: string; order: Order }>();
+const sent = shallowRef<Submitted & { order: Order }>();
+// The second click of a double click can arrive after the block. It must not send the same order again.
+const justSent = shallowRef<string>();
+const DOUBLE_CLICK_MS = 1_000;
 
 const wanted = computed(() => {
   try {
@@ -70,7 +73,10 @@ const send = (): Promise<void> =>
       })),
       order,
     };
-    const found = await decided(sent.value.hash);
+    const found = await decided(sent.value);
+    sent.value = { ...sent.value, hash: found.hash, isRepeat: sent.value.isRepeat || found.hash !== sent.value.hash };
+    justSent.value = order.command;
+    setTimeout(() => (justSent.value = undefined), DOUBLE_CLICK_MS);
     await check(order, found);
     await props.after?.(found);
   });
@@ -82,7 +88,9 @@ const send = (): Promise<void> =>
       <NButton
         :type="isPlain ? 'default' : 'primary'"
         :attr-type="isPlain ? 'button' : 'submit'"
-        :disabled="!account || !may('developer') || action.isBusy"
+        :disabled="
+          !account || !may('developer') || action.isBusy || (justSent !== undefined && justSent === wanted?.command)
+        "
         @click="send">
         {{ button }}
       </NButton>
@@ -100,6 +108,11 @@ const send = (): Promise<void> =>
         }}</RouterLink>
       </span>
     </div>
+    <p v-if="sent?.isRepeat" class="faint">
+      {{
+        t('This was already sent, so this is the earlier transaction.', '该交易此前已发送，此处显示的是先前的交易。')
+      }}
+    </p>
     <ErrorNote :error="action.error" />
     <p v-if="action.error && isSimulating" class="faint">
       {{ t('The simulation failed, so no transaction was sent.', '模拟执行失败，因此未发送交易。') }}

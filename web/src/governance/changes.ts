@@ -207,6 +207,7 @@ function effectOnSetting(key: string, value: string): Effect {
     'confidential_payments',
     'timed_governance',
     'adjustable_limits',
+    'payment_ids',
   ];
   if (newFeatures.some(name => key === `feature_${name}`))
     return {

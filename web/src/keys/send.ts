@@ -15,6 +15,7 @@ import { t } from '../text/language';
 import { fromOption, type Account } from './accounts';
 import { chooseFees, type Call } from './fees';
 import { signNative, type NativeCall } from './native';
+import { DUPLICATE_STATUS, PaymentId } from './payment-ids';
 
 export interface Order {
   to?: string; // none: it deploys
@@ -93,10 +94,17 @@ interface Fields extends Call {
   maxPriorityFeePerGas: string;
 }
 
-async function signed(from: Exclude<Account, { kind: 'wallet' }>, fields: Fields): Promise<string> {
+async function signed(from: Exclude<Account, { kind: 'wallet' }>, fields: Fields, id?: PaymentId): Promise<string> {
   const { is_sm: isSm, chain, group, number } = status.value!;
   if (isSm && from.kind === 'signer')
-    return askSigner(from, 'hanse_signTransaction', fields, chain, group, number + 500);
+    return askSigner(
+      from,
+      'hanse_signTransaction',
+      { ...fields, idempotencyKey: id?.text },
+      chain,
+      group,
+      number + 500,
+    );
   const nonce = await web3<string>('eth_getTransactionCount', from.address, 'pending');
   if (from.kind === 'signer') return askSigner(from, 'eth_signTransaction', { ...fields, nonce });
   const envelope = Envelope.from({ ...fields, from: undefined, type: 2, nonce: Number(nonce), gasLimit: fields.gas });
@@ -104,14 +112,37 @@ async function signed(from: Exclude<Account, { kind: 'wallet' }>, fields: Fields
   return envelope.serialized;
 }
 
+export interface Submitted {
+  hash: string;
+  transaction?: string; // what was sent to the node, unless a wallet or an earlier attempt sent it
+  id?: PaymentId;
+  isRepeat?: boolean;
+}
+
+function adviceFor(id?: PaymentId): string {
+  return id
+    ? t(
+        'The transaction may still be executed. Send it again to see its outcome: it will not be executed twice.',
+        '交易仍可能被执行。再次发送即可查看结果，不会重复执行。',
+      )
+    : t(
+        'The transaction may still be executed, so check its status before resending.',
+        '交易仍可能被执行：重发前请先查询。',
+      );
+}
+
+async function sendSigned(transaction: string, native: boolean, id?: PaymentId): Promise<Submitted> {
+  const { hash } = await callGroup<{ hash: string }>('send', { transaction, native }).catch(error => {
+    const isRejection = error instanceof ApiError && error.status >= 400 && error.status < 500;
+    throw isRejection ? error : new Error(`${error.message} ${adviceFor(id)}`);
+  });
+  return { hash, transaction, id };
+}
+
 // An estimate does not include the entries for a path and its directories.
 const PATH_GAS = 500_000n;
 
-async function deployAtPath(
-  from: Account,
-  call: NativeCall,
-  gas: bigint,
-): Promise<{ hash: string; transaction: string }> {
+async function deployAtPath(from: Account, call: NativeCall, gas: bigint, id?: PaymentId): Promise<Submitted> {
   if (from.kind !== 'browser')
     throw new Error(
       t(
@@ -127,9 +158,9 @@ async function deployAtPath(
     chain,
     group,
     blockLimit: number + 500,
-    nonce: hexlify(randomBytes(16)).slice(2),
+    nonce: (id?.noncePrefix ?? '') + hexlify(randomBytes(16)).slice(2),
   });
-  return { transaction, ...(await callGroup<{ hash: string }>('send', { transaction, native: true })) };
+  return sendSigned(transaction, true, id);
 }
 
 async function sendByWallet(fields: Fields): Promise<string> {
@@ -138,18 +169,20 @@ async function sendByWallet(fields: Fields): Promise<string> {
   return String(await wallet().request({ method: 'eth_sendTransaction', params: [fields] }));
 }
 
-/** Answers its hash, and what was sent to the node unless a wallet did. A call that would revert is not sent. */
-export async function submit(
-  from: Account,
-  order: Order,
-  onSimulated?: () => void,
-): Promise<{ hash: string; transaction?: string }> {
-  const asked = { from: from.address, to: order.to, data: order.data, value: toQuantity(order.value ?? 0n) };
+/** A call that would revert is not sent. Pass the result to `decided`. */
+export async function submit(from: Account, order: Order, onSimulated?: () => void): Promise<Submitted> {
+  const call = { from: from.address, to: order.to, data: order.data, value: toQuantity(order.value ?? 0n) };
+  const id = PaymentId.of(from.address, [call.to, call.data, call.value, order.byPath?.to]);
+  if (id?.isKept) onSimulated?.(); // A failure no longer means that nothing was sent.
+  const first = await id?.firstTransaction();
+  if (first) return { hash: first, id, isRepeat: true };
+  const asked = id && !status.value!.is_sm ? { ...call, accessList: id.accessList } : call;
   const abi = order.abi ?? (await abiOf(order.to ?? null));
   const needed = BigInt(await explained(web3<string>('eth_estimateGas', asked), abi));
   onSimulated?.();
   const { gas, price } = await chooseFees(asked, order.byPath ? needed + PATH_GAS : needed);
-  if (order.byPath) return deployAtPath(from, order.byPath, gas);
+  id?.keep();
+  if (order.byPath) return deployAtPath(from, order.byPath, gas, id);
   const fields = {
     ...asked,
     gas: toQuantity(gas),
@@ -157,24 +190,23 @@ export async function submit(
     maxFeePerGas: toQuantity(price),
     maxPriorityFeePerGas: toQuantity(price),
   };
-  if (from.kind === 'wallet') return { hash: await sendByWallet(fields) };
-  const transaction = await signed(from, fields);
-  return { transaction, ...(await callGroup<{ hash: string }>('send', { transaction, native: status.value!.is_sm })) };
+  if (from.kind === 'wallet') return { hash: await sendByWallet(fields), id };
+  return sendSigned(await signed(from, fields, id), status.value!.is_sm, id);
 }
 
-/** Waits through a restart of the node, for a minute. */
-export async function decided(hash: string): Promise<Transaction> {
+/** Waits through a restart of the node, for a minute. For a duplicate, it returns the payment's first transaction. */
+export async function decided({ hash, id }: Submitted): Promise<Transaction> {
   for (let pause = 20, waited = 0; waited < 60_000; waited += pause, pause = Math.min(2 * pause, 1_000)) {
     await new Promise(done => setTimeout(done, pause));
     const found = await callGroup<Transaction>('transaction', { hash }).catch(error => {
       if (!(error instanceof ApiError) || error.status === 401) throw error;
     });
-    if (found && found.block !== null) return refresh().then(() => found);
+    if (!found || found.block === null) continue;
+    const first = found.status === DUPLICATE_STATUS ? await id?.firstTransaction() : undefined;
+    if (first && first !== hash) return decided({ hash: first, id });
+    await refresh();
+    id?.forget();
+    return found;
   }
-  throw new Error(
-    t(
-      'Not confirmed after one minute. The transaction may still be included, so check its status before resending.',
-      '一分钟后仍未确认，之后仍可能上链：重发前请先查询。',
-    ),
-  );
+  throw new Error(`${t('Not confirmed after one minute.', '一分钟后仍未确认。')} ${adviceFor(id)}`);
 }

@@ -22,7 +22,7 @@ export const auctions = reactive(new Map<string, { address: string; openings: Ma
 export const evaluations = reactive(new Map<string, { address: string; key: PaillierKey }>());
 
 async function run(to: string | undefined, data: string): Promise<Transaction> {
-  const found = await decided((await submit(account.value!, { to, data, command: '' })).hash);
+  const found = await decided(await submit(account.value!, { to, data, command: '' }));
   if (found.status !== 0) throw new Error((await revertReason([], found.output)) || found.message);
   return found;
 }

@@ -52,8 +52,8 @@ export function connect(token: string, account: string): Connection {
       const signer = accounts.value.find(one => one.address === account);
       if (!signer) throw new Error(t('The signing account has been removed.', '签名账户已被移除。'));
       const data = encodeCall(entryOf(`function ${signature}`), values);
-      const { hash } = await submit(signer, { to: token, data, abi: ERRORS, command: '' });
-      const { status, output, message } = await decided(hash);
+      const sent = await submit(signer, { to: token, data, abi: ERRORS, command: '' });
+      const { hash, status, output, message } = await decided(sent);
       if (status !== 0) throw new Error((await revertReason(ERRORS, output)) || message);
       return { hash, logs: (await request<{ logs: Log[] }>('eth_getTransactionReceipt', [hash])).logs };
     },

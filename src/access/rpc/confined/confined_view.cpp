@@ -70,6 +70,11 @@ struct ConfinedView {
     else reply(deny("a confined client sees only its own transactions in the pool"));
   }
 
+  void handle(const port::GetPayment& request, ReplyTo<port::GetPayment> reply) const {
+    if (owns(*confinement, request.sender)) node->send(request, std::move(reply));
+    else reply(deny("a confined client sees only its own payments"));
+  }
+
   void handle(port::GetTransaction request, ReplyTo<port::GetTransaction> reply) const {
     node->send(request, filter_transaction(std::move(reply)));
   }

@@ -26,6 +26,7 @@ constexpr std::pair<Code, std::string_view> kStatusNames[] = {
     {Code::sender_is_contract, "SenderNoEOA"},
     {Code::insufficient_funds, "InsufficientFunds"},
     {Code::gas_limit_too_high, "OutOfGasLimit"},
+    {Code::duplicate_payment, "DuplicatePayment"},
 };
 
 // FISCO BCOS reports these in a receipt, so its clients know them by the receipt's status.

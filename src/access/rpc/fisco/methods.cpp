@@ -96,6 +96,8 @@ constexpr Method<Groups> kMethods[] = {
     {"getGroupList", kStatus, {}, any, get_group_list, "Lists the IDs of this node's groups"},
     {"getProof", kRead, {{kGroup, {"subject", any}, {"block", Type::block, false}, {"first epoch", quantity, false}}}, any,
      of_group<as_web3<web3::get_whole_proof>>, "Same as `hanse_getProof` on the Web3 port", kNotKept | kTooMuch, true},
+    {"getPayment", kOwnRead, {{kGroup, kAddress, {"payment ID", text}}}, any,
+     of_group<as_web3<web3::get_payment>>, "Same as `hanse_getPayment` on the Web3 port"},
     {"readExport", kRead, {{kGroup, {"query", data}, {"awaited block", quantity, false}, {"timeout in ms", quantity, false}}}, text,
      of_group<as_web3<web3::read_export>>, "Same as `hanse_readExport` on the Web3 port", kNever, true},
     {"getGroupUsage", kRead, {{kGroup, kNode, {"first block", number}, {"last block", number}, {"account", Type::address, false}}},

@@ -95,7 +95,7 @@ void syncing(const Group& group, Params&, Reply reply) {
         const bool is_a_member = is_member(info.config, info.self);
         node->send(port::GetStatus{},
                    answer_with(std::move(reply), node_error, [is_a_member](const auto& status) -> std::string {
-                     if (!status.syncing && is_a_member) return "false";
+                     if (!status.syncing && !status.is_stale && is_a_member) return "false";
                      const auto current = static_cast<std::uint64_t>(status.number);
                      JsonWriter json;
                      json.begin_object().key("startingBlock").quantity(current).key("currentBlock").quantity(current);

@@ -37,6 +37,8 @@ constexpr Row kRows[] = {
     {Code::sender_is_contract, kServerError, "sender not an eoa"},
     {Code::gas_limit_too_high, kServerError, "exceeds block gas limit"},
     {Code::insufficient_funds, kServerError, "insufficient funds for gas * price + value"},
+    {Code::duplicate_payment, kServerError, "duplicate payment"},
+    {Code::not_current, kNotCurrent, ""},
     {Code::execution_failed, kServerError, ""},
     {Code::execution_reverted, kReverted, "execution reverted"},
     {Code::not_found, kServerError, ""},

@@ -48,6 +48,7 @@ void get_storage_at(const Group& group, Params& params, Reply reply);
 void get_storage_values(const Group& group, Params& params, Reply reply);
 
 // proofs.cpp
+void get_payment(const Group& group, Params& params, Reply reply);
 void get_proof(const Group& group, Params& params, Reply reply);
 void get_whole_proof(const Group& group, Params& params, Reply reply);
 // The result of eth_getProof. `slots` pairs each slot of the claim with its value; `keys` are the slots as sent.

@@ -106,6 +106,8 @@ constexpr Method<Group> kMethods[] = {
      "Submits a transaction and waits for its receipt (EIP-7966); error code 4 on timeout", kRefuses},
     {"eth_getTransactionReceipt", kOwnRead, {{kHash}}, receipt, get_transaction_receipt,
      "Returns a receipt, or null; waits up to 1 s (less in a batch) for a pending transaction"},
+    {"hanse_getPayment", kOwnRead, {{kAddress, {"payment ID", text}}}, any, get_payment,
+     "Returns the first transaction that an account sent with a payment ID, and its outcome, or null"},
     {"eth_getTransactionByHash", kOwnRead, {{kHash}}, transaction, get_transaction_by_hash,
      "Returns a committed or pending transaction, or null"},
     {"eth_getTransactionByBlockHashAndIndex", kRead, {{kBlockHash, kIndex}}, transaction, get_transaction_in_block,

@@ -81,21 +81,16 @@ void get_in_block(const Group& group, Params& params, Reply reply, std::string (
                    });
 }
 
-// Continues with the transaction's hash once this node holds it. A duplicate is an error only with strict nonces,
-// because a client that repeats a request after a lost response may take an error for a reason to sign another payment.
+// Continues with the transaction's hash once this node holds it. Sending it again is no error, because a client that
+// repeats a request after a lost response may take an error for a reason to sign another payment.
 void submit(const Group& group, Bytes bytes, Reply reply, std::move_only_function<void(const Hash&, Reply)> next) {
   port::SubmitTransaction request{{TransactionKind::web3, bytes}};
-  group.node->send(std::move(request), [node = group.node, bytes = std::move(bytes), reply = std::move(reply),
+  group.node->send(std::move(request), [bytes = std::move(bytes), reply = std::move(reply),
                                         next = std::move(next)](const Result<Hash>& taken) mutable {
     if (taken) return next(*taken, std::move(reply));
     const Code code = taken.error().code;
-    if (code != Code::already_in_pool && code != Code::already_in_chain)
-      return reply(std::unexpected(node_error(taken.error())));
-    node->send(port::GetGroupInfo{}, [hash = keccak256(bytes), reply = std::move(reply),
-                                      next = std::move(next)](const Result<port::GetGroupInfo::Reply>& info) mutable {
-      if (info && !info->has_strict_nonces) next(hash, std::move(reply));
-      else reply(refuse(kServerError, "already known"));
-    });
+    if (code == Code::already_in_pool || code == Code::already_in_chain) next(keccak256(bytes), std::move(reply));
+    else reply(std::unexpected(node_error(taken.error())));
   });
 }
 

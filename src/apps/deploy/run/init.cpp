@@ -39,7 +39,6 @@ groups = {}
 
 # Keys of every node's config.ini, as SECTION.KEY.
 [settings]
-limits.strict_nonces = yes
 # log.level = info
 )";
 

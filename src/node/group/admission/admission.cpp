@@ -14,6 +14,7 @@
 #include "node/group/admission/summarize.hpp"
 #include "protocol/transactions/identity.hpp"
 #include "storage/commitment/nodes_on_ways.hpp"
+#include "storage/state/payment_records.hpp"
 
 namespace hanse::node {
 namespace {
@@ -193,7 +194,8 @@ void Admission::take(std::vector<AdmissionJob>& jobs) {
       offer_hints(blocks->from, blocks->hints, std::span(items).last(count_in(job)), begin_ms);
     } else {
       for_each_list(job, [&](auto list) {
-        for (EncodedTransaction& tx : list) items.push_back({.encoded = &tx});
+        for (EncodedTransaction& tx : list)
+          items.push_back({.encoded = &tx, .from_client = std::holds_alternative<AdmitFromClient>(job)});
       });
     }
     if (const auto* peer = std::get_if<AdmitFromPeer>(&job))
@@ -351,7 +353,11 @@ void Admission::check(std::span<Item> items, const ledger::LedgerView& view) con
   good.reserve(items.size()), transactions.reserve(items.size());
   for (Item& item : items) {
     if (!item.body || item.in_block) continue;
-    if (const auto checked = check_transaction(view.config(), **item.body); !checked) {
+    const Transaction& tx = **item.body;
+    auto checked = check_transaction(view.config(), tx);
+    if (checked && item.from_client)
+      checked = state::check_payment_tag(view, view.config().features, tx.sender, payment_tag_of(tx), tx.hash);
+    if (!checked) {
       item.body = pass(checked);
       continue;
     }

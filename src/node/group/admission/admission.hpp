@@ -76,6 +76,7 @@ class Admission {
     std::optional<Address> signer;  // as executors found it
     HintSlot hint;
     Hash listed_identity;  // with in_block: the entry at its position in the block's proposal
+    bool from_client = false;
   };
   std::chrono::milliseconds turn();
   void refuse_clients(TimeMs now_ms, const Error& error);   // who wait for room no longer than until then

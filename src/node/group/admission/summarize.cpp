@@ -11,6 +11,7 @@
 #include "protocol/limits.hpp"
 #include "protocol/rotation.hpp"
 #include "protocol/transactions/any_sender.hpp"
+#include "storage/state/payment_records.hpp"
 
 namespace hanse::node {
 namespace {
@@ -79,7 +80,9 @@ Result<TxSummary> summary_of(const Transaction& tx, const std::optional<Bytes>& 
   if (tx.kind == TransactionKind::native) summary.nonce_key = ledger::nonce_key_of(view.config().suite, tx.nonce_text);
   if (tx.has_identity_v2) summary.hash_key = tx.hash;
   summary.call_key = call_key_of(tx);
-  summary.is_cancellation = tx.to == tx.sender && tx.value.is_zero() && tx.input.empty();
+  summary.is_cancellation = is_cancellation(tx);
+  const auto tag = effective_payment_tag(view.config().features, tx);
+  if (tag) summary.payment_key = read_be<std::uint64_t>(tag->key.bytes.data());
   summary.block_limit = tx.block_limit;
   summary.gas_limit = reserved_gas(view.config(), tx);
   summary.size = static_cast<std::uint32_t>(tx.encoded.size());
@@ -94,6 +97,11 @@ Result<TxSummary> summary_of(const Transaction& tx, const std::optional<Bytes>& 
   summary.balance = account.balance;
   summary.value = tx.value;
   TRY(check_sender(tx, account, view, now_ms, summary));
+  // The first transaction may have spent the balance. Its duplicate moves nothing, and must not stall later nonces.
+  if (tag && !tx.value.is_zero() && TRY(state::find_payment(view, tx.sender, tag->key))) {
+    summary.value = {};
+    summary.balance_too_low = false;
+  }
   const auto contract = TRY(is_contract(account, view));
   summary.sender_is_contract = contract && !view.config().features.has(kAnySender);
   return summary;

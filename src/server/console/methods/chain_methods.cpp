@@ -47,9 +47,10 @@ Json members_json(const port::GetGroupInfo::Reply& info, const port::GetStatus::
 Json settings_json(const GroupConfig& config) {
   std::vector<std::string_view> keys = keys_of_settings(config);
   std::ranges::copy(flags_to_set(), std::back_inserter(keys));
-  for (const char* key : {"feature_state_trie", "feature_privacy_contracts", "feature_execution_v2",
-                          "feature_messages_v2", "feature_wasm", "feature_tx_identity_v2",
-                          "feature_confidential_payments", "feature_timed_governance", "feature_adjustable_limits"})
+  for (const char* key :
+       {"feature_state_trie", "feature_privacy_contracts", "feature_execution_v2", "feature_messages_v2",
+        "feature_wasm", "feature_tx_identity_v2", "feature_confidential_payments", "feature_timed_governance",
+        "feature_adjustable_limits", "feature_payment_ids"})
     keys.emplace_back(key);
   Json settings = Json::array();
   for (const std::string_view key : keys) {

@@ -30,7 +30,7 @@ import org.springframework.stereotype.Component;
 public class Signer implements AutoCloseable {
     private static final int REVERTED = 3;
     private static final Map<Integer, HttpStatus> STATUS_BY_CODE = Map.of(
-            -32003, HttpStatus.UNPROCESSABLE_ENTITY, // Rejected or cancelled; it will never be executed.
+            -32003, HttpStatus.UNPROCESSABLE_ENTITY, // Cancelled or expired; it will never be executed.
             -32004, HttpStatus.CONFLICT, // The key was used with other content.
             -32602, HttpStatus.BAD_REQUEST,
             -32000, HttpStatus.SERVICE_UNAVAILABLE); // The signer is busy, or does not permit the transaction.
@@ -61,7 +61,7 @@ public class Signer implements AutoCloseable {
 
     /**
      * Sends a transaction at most once per key, and returns its final receipt, whose status the caller must check. If
-     * it reverted before it was sent, the receipt has no hash. A deployment has an `abi` instead of `to`.
+     * its gas estimate reverted, the receipt has no hash. A deployment has an `abi` instead of `to`.
      */
     public TransactionReceipt send(String key, String to, byte[] data, String abi) throws InterruptedException {
         var transaction = json.createObjectNode()
@@ -83,10 +83,15 @@ public class Signer implements AutoCloseable {
             var receipt = new TransactionReceipt();
             receipt.setStatus(TransactionReceiptStatus.RevertInstruction.getCode());
             receipt.setOutput(error.path("data").asText());
+            receipt.setTransactionHash(findReverted(key));
             return receipt;
         }
         HttpStatus status = STATUS_BY_CODE.getOrDefault(error.path("code").asInt(), HttpStatus.GATEWAY_TIMEOUT);
         String hash = error.at("/data/transactionHash").textValue();
+        if (error.at("/data/status").asText().equals("not_sent")) {
+            hash = null;
+            status = HttpStatus.UNPROCESSABLE_ENTITY; // For example, it lacked funds.
+        }
         throw new ApiException(status, error.path("message").asText(), key, hash);
     }
 
@@ -95,6 +100,16 @@ public class Signer implements AutoCloseable {
     public synchronized void close() throws IOException {
         if (process != null) {
             process.getOutputStream().close();
+        }
+    }
+
+    /** Returns null unless the key's transaction is known to have reverted in a block, which is final for the key. */
+    private String findReverted(String key) throws InterruptedException {
+        try {
+            JsonNode payment = request("hanse_getPayment", List.of(address, key)).path("result");
+            return payment.path("status").asText().equals("reverted") ? payment.get("transactionHash").asText() : null;
+        } catch (IOException error) {
+            return null;
         }
     }
 
