@@ -61,7 +61,7 @@ hanse_simulation(quick old_statuses --whole --seed 43020)   # a site sends them 
 hanse_simulation(quick observers_backlog --consensus rpbft --seed 34795)   # which no sealer knows
 hanse_simulation(all seeds --seeds 3000 --twice-every 50)
 hanse_simulation(all seven --seeds 500 --nodes 7)
-hanse_simulation(all byzantine --byzantine-only --seeds 1500 --all-probes)
+hanse_simulation(all byzantine --byzantine-only --seeds 2500 --all-probes)
 hanse_simulation(all lost_quorum --lost-quorum --seeds 1000 --twice-every 50)
 hanse_simulation(all raft --consensus raft --seeds 3000 --twice-every 50 --all-probes)
 hanse_simulation(all rpbft --consensus rpbft --seeds 1000 --twice-every 50)

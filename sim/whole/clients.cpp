@@ -364,7 +364,7 @@ Transaction Clients::next_transaction(Client& client) {
     const auto amount = prng.chance(1, 10) ? ~0ull : prng.below(100);
     tx.input = token_transfer(addresses_[prng.below(addresses_.size())], amount);
   }
-  if (client.sent_count % 3 == 2)  // Every fourth of these has expired.
+  if (client.sent_count % 3 == 2 && tx.gas_limit > 30'000)  // Every fourth of these has expired.
     add_payment_tag({U256(client.sent_count).to_be(), client.sent_count % 4 == 3 ? 1U : 0U}, tx);
   return tx;
 }

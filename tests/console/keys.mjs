@@ -9,7 +9,8 @@ import { choose, go, look, press, search, see, shownFor, type, withBrowser } fro
 import { api, saved, scratch, shell, utf16, walletAt, withChain, withProgram } from './nodes.mjs';
 
 const RECEIVER = `0x${'12'.repeat(20)}`;
-const GAS_PRICE = 7, SPEND_MAX = 100 + 1.5 * 21_000 * GAS_PRICE;   // the signer counts the highest possible fee
+const PAYMENT_GAS = 21_000 + 2_400 + 1_900;   // a transfer, and the access list entry of its payment ID
+const GAS_PRICE = 7, SPEND_MAX = 100 + 1.5 * PAYMENT_GAS * GAS_PRICE;   // the signer counts the highest possible fee
 
 async function pay(page, to, wei, group = 'group0') {
   await go(page, `${group}/address/${to}`);

@@ -11,7 +11,7 @@ namespace hanse::cli {
 Option* add_account_options(Command& command, std::string& from, std::string& accounts);
 // Adds --id, for a command that sends one transaction.
 void add_id_option(Command& command, std::string& id);
-inline constexpr char kRepeatNotice[] = "note: this payment was already made, so this is the earlier transaction";
+inline constexpr char kRepeatNotice[] = "note: this repeats an earlier payment, and shows that payment's transaction";
 
 void add_outbox(Commands& commands);
 void add_shell(Commands& commands);

@@ -28,8 +28,10 @@ Result<outbox::Outbox> open_own_outbox(const shell::Profile& profile) {
 
 std::string describe_payment(const Payment& payment) {
   std::vector<TextRow> rows{{"id", payment.id}, {"status", std::string(name_of(payment.state))}};
-  rows.push_back({"to", payment.call.to ? to_hex0x(*payment.call.to) : "a new contract"});
-  rows.push_back({"value", payment.call.value.to_decimal() + " wei"});
+  if (payment.call.to || (!payment.digest.is_zero() && !payment.is_cancelling)) {  // Otherwise the call is not known.
+    rows.push_back({"to", payment.call.to ? to_hex0x(*payment.call.to) : "a new contract"});
+    rows.push_back({"value", payment.call.value.to_decimal() + " wei"});
+  }
   if (payment.transaction) rows.push_back({"transaction", to_hex0x(*payment.transaction)});
   if (payment.block_number > 0) rows.push_back({"block", std::to_string(payment.block_number)});
   if (payment.failure) rows.push_back({"reason", printable(payment.failure->text)});
@@ -37,7 +39,8 @@ std::string describe_payment(const Payment& payment) {
 }
 
 Result<Answer> list_pending(const OutboxOptions& options) {
-  const std::vector<Payment> pending = TRY(TRY(open_own_outbox(options.profile)).pending());
+  outbox::Outbox box = TRY(open_own_outbox(options.profile));
+  const std::vector<Payment> pending = TRY(box.store().find_unsettled());
   std::string text;
   JsonWriter json;
   json.begin_object().key("payments").begin_array();

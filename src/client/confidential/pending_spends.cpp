@@ -82,9 +82,10 @@ Result<std::vector<PendingSpend>> PendingSpends::load() {
   for (const outbox::Payment& payment : TRY(outbox_.store().find_with_notes())) {
     auto spend = TRY(tars::decode<PendingSpend>(payment.note));
     spend.id = payment.id;
-    // A node may still have a transaction that another has rejected.
-    spend.is_rejected = payment.state == outbox::State::not_sent && payment.transaction;
-    if (!spend.is_migrated && !spend.is_rejected) spend.state = payment.state;
+    if (!spend.is_migrated) spend.state = payment.state;
+    // Another node may have accepted what one has rejected.
+    if (payment.state == outbox::State::not_sent && payment.transaction)
+      spend.state = TRY(outbox_.find(payment.id)).value_or(payment).state;
     if (spend.domain == domain_) spends.push_back(std::move(spend));
   }
   return spends;
@@ -99,7 +100,6 @@ Result<void> PendingSpends::remove_if(const std::function<bool(const PendingSpen
 Result<void> PendingSpends::settle() {
   for (const PendingSpend& spend : TRY(load())) {
     if (spend.is_migrated || spend.state != outbox::State::pending) continue;
-    if (spend.has_users_id && spend.is_rejected) continue;
     if (!spend.has_users_id) TRY(outbox_.cancel(spend.id));
     const auto settled = client::finish_payment(outbox_, spend.id);
     if (!settled)
@@ -109,8 +109,13 @@ Result<void> PendingSpends::settle() {
 }
 
 Result<bool> PendingSpends::has_payment(const std::string& id) {
-  const auto payment = TRY(outbox_.store().find(TRY(parse_payment_id(id))));
-  return payment && (payment->state != outbox::State::not_sent || payment->transaction);
+  const auto payment = TRY(outbox_.find(id));
+  if (!payment || payment->state == outbox::State::not_sent) return false;
+  if (TRY(outbox_.store().find(id))) return true;
+  return fail(Code::in_use,
+              "transaction {} has used the ID {}, and its status is {}; only the machine that sent it can tell whether "
+              "it is this payment",
+              to_hex0x(payment->transaction.value_or(Hash())), id, name_of(payment->state));
 }
 
 }  // namespace hanse::wallet

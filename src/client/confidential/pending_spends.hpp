@@ -26,7 +26,6 @@ struct PendingSpend {
   // These come from the outbox, and are not part of the note.
   std::string id = {};
   outbox::State state = outbox::State::pending;
-  bool is_rejected = false;  // It was signed, but is not in the queue.
 
   static void fields(auto& self, auto&& field) {
     field(1, self.counter), field(2, self.remainder), field(3, self.description), field(4, self.domain);
@@ -59,6 +58,7 @@ class PendingSpends {
   Result<void> remove_if(const std::function<bool(const PendingSpend&)>& is_done);
   // Brings the interrupted payments to an end: finishes those that have a user's ID, and cancels the others.
   Result<void> settle();
+  // Returns false if the ID is unused or its payment was not sent. Errors: in_use, if only the ledger knows the ID.
   Result<bool> has_payment(const std::string& id);
 
  private:

@@ -142,8 +142,11 @@ Result<void> Wallet::pay(Payment payment, const Report& report) {
   if (payment.operation != Operation::withdraw) TRY(token_.read_key(payment.to));
   TRY(lock_notes());
   if (!payment.id.empty() && TRY(notes_->has_payment(payment.id))) {
-    TRY(report(TRY(repeat(payment))));
-    return notes_->remove_if([&](const PendingSpend& spend) { return spend.id == payment.id; });
+    const auto outcome = repeat(payment);
+    if (outcome || TRY(notes_->has_payment(payment.id))) {  // Otherwise its proof may be stale, and it gets a new one.
+      TRY(report(TRY(outcome)));
+      return notes_->remove_if([&](const PendingSpend& spend) { return spend.id == payment.id; });
+    }
   }
   TRY(settle_earlier(payment));
   while (true) {

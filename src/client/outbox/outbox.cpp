@@ -111,8 +111,8 @@ Result<void> Outbox::add_one(OpenPayments& open, Payment request, Result<Added>&
   request.network = identity_.value_or(ChainIdentity()).network;
   const Payment* queued = open.find(request.id);
   const std::optional<Payment> known = queued != nullptr ? *queued : TRY(store_->find(request.id));
-  // Such a call differs with each attempt, so the one that may have been sent is the one to finish.
-  if (request.has_own_digest && known && (known->state == State::pending || known->transaction)) {
+  // A requester that cannot prepare the same call twice leaves it out, in order to finish the stored one.
+  if (request.has_own_digest && request.call.input.empty() && known) {
     request.call = known->call;
     request.note = known->note;
   }
@@ -395,6 +395,8 @@ Result<void> Outbox::apply_deliveries(std::span<const Sending> sendings, std::sp
 std::string Outbox::explain_wait(const Payment& payment) const {
   if (!node_ && problem_ && problem_->code != Code::timeout) return problem_->text;
   const std::optional<Error>& problem = this->problem();
+  if (payment.is_cancelling && send_problem_)
+    return "the node has not accepted the cancellation: " + send_problem_->text;
   return outbox::explain_wait(round_, payment) + (problem ? "; " + problem->text : "");
 }
 

@@ -230,6 +230,7 @@ TEST(Outbox, IdsFromBeforeTheVoteAndFromFormatOneStayUsed) {
   World world(TransactionKind::web3, 1, false);
   world.chain.has_faults = false;
   ASSERT_TRUE(world.add(0, R"("quoted")"));
+  ASSERT_TRUE(world.process(0).cancel("quoted"));
   world.heal();
   ASSERT_TRUE(world.add(0, "signed"));
   world.advance(0);

@@ -4,6 +4,7 @@
 
 #include <array>
 
+#include "base/hex.hpp"
 #include "codec/json_writer.hpp"
 #include "codec/tars.hpp"
 #include "crypto/tokens.hpp"
@@ -16,7 +17,8 @@ Hash digest_of(const Call& call) {
 
 Result<void> check_content(const Payment& payment, const Hash& content) {
   if (payment.content.is_zero() || payment.content == content || payment.state == State::cancelled) return {};
-  return fail(Code::in_use, "the ID {} was already used for another payment", payment.id);
+  return fail(Code::in_use, "the ID {} was already used for another payment: transaction {}, whose status is {}",
+              payment.id, to_hex0x(payment.transaction.value_or(Hash())), name_of(payment.state));
 }
 
 std::string random_id() { return "auto-" + random_token(12); }

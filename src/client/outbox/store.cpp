@@ -81,14 +81,24 @@ Result<std::unique_ptr<Store>> Store::open(const std::string& path, const Hash& 
   return store;
 }
 
-// Format 1 has rows for gap fillers, and may have other spellings of an ID. If it has two, both rows stay.
+// Format 1 has rows for gap fillers, and may have other spellings of an ID. If it has two, the one that may have
+// paid gets the ID, and the other a generated one. A cancellation of either then applies to both.
 Result<void> Store::migrate_from_format_1() {
   TRY(database_.run("BEGIN IMMEDIATE; DELETE FROM payments WHERE id >= char(9) AND id < char(10)"));
   auto odd = TRY(database_.prepare(R"(SELECT payment FROM payments WHERE id GLOB '[" ]*' OR id GLOB '* ')"));
   for (Payment& payment : TRY(read_payments(odd))) {
     const auto id = parse_payment_id(payment.id);
-    if (!id || TRY(find(*id))) continue;
-    TRY(save({.id = std::exchange(payment.id, *id), .is_in_ledger = true}));
+    TRY(save({.id = std::exchange(payment.id, id.value_or(random_id())), .is_in_ledger = true}));
+    if (std::optional<Payment> other = TRY(find(payment.id))) {
+      const auto rank = [](const Payment& one) {
+        return one.state == State::succeeded ? 2 : one.state == State::pending ? 1 : 0;
+      };
+      if (rank(*other) >= rank(payment)) std::swap(payment, *other);
+      payment.is_cancelling |= other->state == State::cancelled || other->is_cancelling;
+      other->id = random_id();
+      other->is_cancelling = true;
+      TRY(save(*other));
+    }
     TRY(save(payment));
   }
   TRY(database_.run(kSetFormat));
@@ -136,10 +146,11 @@ Result<void> Store::save(const Payment& payment) {
     delete_.bind_text(payment.id);
     return run_once(delete_);
   }
+  const bool may_be_sent = payment.state == State::not_sent && payment.transaction;
   const Bytes encoded = tars::encode(payment);
   save_.bind_text(payment.id);
   save_.bind_blob(as_text(payment.network));
-  payment.state == State::pending ? save_.bind_null() : save_.bind_integer(wall_clock_ms());
+  payment.state == State::pending ? save_.bind_null() : save_.bind_integer(may_be_sent ? 0 : wall_clock_ms());
   save_.bind_integer(payment.note.empty() ? 0 : 1);
   save_.bind_blob(as_text(encoded));
   return run_once(save_);
@@ -155,6 +166,12 @@ Result<std::optional<Payment>> Store::find(const std::string& id) {
 
 Result<std::vector<Payment>> Store::find_with_notes() {
   auto statement = TRY(database_.prepare("SELECT payment FROM payments WHERE has_note = 1 ORDER BY rowid"));
+  return read_payments(statement);
+}
+
+Result<std::vector<Payment>> Store::find_unsettled() {
+  auto statement = TRY(
+      database_.prepare("SELECT payment FROM payments WHERE finished_ms IS NULL OR finished_ms = 0 ORDER BY rowid"));
   return read_payments(statement);
 }
 

@@ -28,6 +28,8 @@ class Store {
 
   Result<std::optional<Payment>> find(const std::string& id);
   Result<std::vector<Payment>> find_with_notes();  // Oldest first.
+  // Returns the payments of all networks that are pending, or were signed before they left the queue. Oldest first.
+  Result<std::vector<Payment>> find_unsettled();
   // Keeps a note for a payment that was sent without the outbox. Does nothing if the ID is in use.
   Result<void> add_note(const std::string& id, Bytes note);
   Result<void> remove_note(const std::string& id);

@@ -51,9 +51,10 @@ class NativeGroupClient : public GroupClient {
     };
     auto outcome = send_through_outbox([&] { return outbox::connect_native(transport, group_); }, account.key, order);
     if (!outcome && outcome.error().code == Code::insufficient_funds && order.tracking.id.empty())
-      return fail(Code::insufficient_funds,
-                  "insufficient funds: {} cannot pay for gas and value; fund it or choose another account with --from",
-                  to_hex0x(account.address));
+      return fail(
+          Code::insufficient_funds,
+          "insufficient funds: {} cannot pay for gas and value; fund it or choose another account with --from ({})",
+          to_hex0x(account.address), outcome.error().text);
     if (!outcome) return outcome;
     const Json receipt = Json::parse(outcome->receipt, nullptr, false);
     const std::int64_t status = number_member(receipt, "status", -1);

@@ -139,6 +139,10 @@ Error error_of(const Payment& payment, bool names_id) {
   const outbox::Failure failure = payment.failure.value_or(outbox::Failure{
       Code::refused, payment.state == State::expired ? "the payment expired" : "the payment was cancelled"});
   if (!names_id) return {failure.code, failure.text};
+  if (payment.state == State::not_sent && payment.transaction)
+    return {failure.code, fmt::format("{}; a copy of this payment may still be executed, so repeat the command or run "
+                                      "`hanse outbox cancel {}`",
+                                      failure.text, shell_word(payment.id))};
   if (payment.state == State::not_sent)
     return {failure.code, fmt::format("{}; payment {} was not sent, and can be repeated", failure.text, payment.id)};
   return {failure.code, fmt::format("{}; the ID {} will never be executed", failure.text, payment.id)};
@@ -205,7 +209,7 @@ Result<Outcome> send_through_outbox(const outbox::Connect& connect, const KeyPai
   if (queued.unseen && (is_final(payment.state) || (is_first && !payment.transaction)))
     std::move(*queued.unseen).settle();
   TRY(outbox::check_content(payment, added.content));
-  if (payment.state > State::reverted || !payment.transaction) return std::unexpected(error_of(payment, has_id));
+  if (payment.state > State::reverted || !payment.transaction) return std::unexpected(error_of(payment, !is_first));
   return Outcome{.transaction_hash = to_hex0x(*payment.transaction),
                  .succeeded = payment.state == State::succeeded,
                  .message = payment.failure.value_or(outbox::Failure()).text,

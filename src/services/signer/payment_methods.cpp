@@ -28,7 +28,7 @@ error EnforcedPause()
 
 std::string read_id(std::string_view text, rpc::Params& params) {
   const auto id = parse_payment_id(text);
-  if (!id) params.refuse("invalid params: " + id.error().text);
+  if (!id) params.refuse("invalid params: " + id.error().text + ", in a string");
   return id.value_or("");
 }
 
@@ -143,8 +143,10 @@ PaymentRequest read_payment_request(const Caller& caller, TransactionKind kind, 
 rpc::Outcome render_payment(Kind kind, const Result<void>& result, const outbox::Payment& outcome) {
   const outbox::Payment payment = with_error_name(outcome);
   const auto refuse = [&](int code, const std::string& text) {
+    const bool is_known = payment.state != State::pending || !payment.digest.is_zero();
     const std::string hash = payment.transaction ? ", transaction " + to_hex0x(*payment.transaction) : "";
-    return rpc::refuse(code, fmt::format("{} (idempotency key {}{})", text, payment.id, hash), to_json(payment));
+    return rpc::refuse(code, fmt::format("{} (idempotency key {}{})", text, payment.id, hash),
+                       is_known ? to_json(payment) : "");
   };
   if (!result) {
     const Error& error = result.error();
@@ -165,7 +167,8 @@ rpc::Outcome render_payment(Kind kind, const Result<void>& result, const outbox:
   if (payment.state == State::reverted || (is_unsent && failure.code == Code::execution_reverted))
     return rpc::refuse(kReverted, failure.text + where, failure.data.empty() ? R"("0x")" : failure.data);
   if (is_unsent) return refuse(kRefused, failure.text + where);
-  return refuse(kNeverExecuted, fmt::format("the payment is {}, and will never be executed{}", name_of(payment.state),
+  return refuse(kNeverExecuted, fmt::format("the payment {}, and will never be executed{}",
+                                            payment.state == State::expired ? "has expired" : "was cancelled",
                                             payment.failure ? ": " + failure.text : ""));
 }
 

@@ -4,7 +4,7 @@
 import { signTransaction } from '../../conformance/fisco2/channel.mjs';
 import { assert, ethers } from '../harness/chain.mjs';
 import { signNative } from '../history/native.mjs';
-import { customer, kGroup, multicall, multicallAbi, owner, richAccount, secretWord, tableAbi, unlisted, vault, vaultAbi, victim } from './secrets.mjs';
+import { customer, kGroup, kPaymentId, multicall, multicallAbi, owner, richAccount, secretWord, tableAbi, unlisted, vault, vaultAbi, victim } from './secrets.mjs';
 
 /** @typedef {import('./secrets.mjs').Planted} Planted */
 /** @typedef {{to: string, data: string}} Call */
@@ -43,6 +43,7 @@ function sharedValues({ table, receipts, pooled }, filterIds) {
     'filter id': filterIds,
     'subject': [{ kind: 'account', address: vault, slots: ['0x0'] }, ...hashes.map(hash => ({ kind: 'receipt', hash })),
       { kind: 'row', table: '/tables/secrets', row: ethers.hexlify(Buffer.from('key')) }],
+    'payment ID': [kPaymentId],
     'first epoch': ['0x0'],
     'query': ['0x'],
     'awaited block': ['0x0'],

@@ -6,9 +6,11 @@ import { join } from 'node:path';
 import { compiled } from '../../conformance/ethereum/web3/contracts.mjs';
 import { kLocalAdmin, newKey } from '../harness/access.mjs';
 import { accounts, assert, ethers, root, until } from '../harness/chain.mjs';
+import { accessListOf } from '../payments/fixture.mjs';
 
 // The FISCO BCOS 2.x API serves only groups whose ID is a number.
 export const kGroup = '1';
+export const kPaymentId = 'invoice-1';
 export const [owner, customer, victim] = accounts;
 export const { contracts } = compiled(
   ['e2e/confined/Vault.sol', 'conformance/ethereum/web3/contracts/Multicall.sol'], join(root, 'tests'));
@@ -81,7 +83,7 @@ export async function plantSecrets(url) {
   await send(owner, { data: contracts.Unlisted.bytecode + secretWord('code').slice(2) });
   await send(owner, { to: kTableManager, data: tableAbi.encodeFunctionData('createKVTable', ['secrets', 'key', 'value']) });
   const table = await new ethers.Contract(kTableManager, tableAbi, provider).openTable('/tables/secrets');
-  const hidden = await send(victim, { to: richAccount, value: secretBalance, data: secretWord('input') });
+  const hidden = await send(victim, { to: richAccount, value: secretBalance, data: secretWord('input'), accessList: accessListOf(kPaymentId) });
   const receipts = [
     hidden,
     await send(owner, { to: table, data: tableAbi.encodeFunctionData('set', ['key', texts.table]) }),

@@ -73,9 +73,10 @@ export async function ledger(chain) {
   for (const index of [0, 1]) {
     const node = chain.web3(index);
     await until('the node is current', 30_000, async () => await rpc(node, 'eth_syncing') === false);
-    const found = await Promise.all(['a', 'b', '"c"', 'd'].map(id => rpc(node, 'hanse_getPayment', payer, id)));
+    const found = await Promise.all(['a', 'b', 'c', 'd'].map(id => rpc(node, 'hanse_getPayment', payer, id)));
     assert.deepEqual(found.map(one => one?.status), ['succeeded', 'expired', 'cancelled', undefined]);
     assert.deepEqual(await rpc(chain.native(index), 'getPayment', 'group0', payer, 'a'), found[0]);
+    await assert.rejects(rpc(node, 'hanse_getPayment', payer, 'a '), /without surrounding spaces/);
     const names = new RegExp(`duplicate payment: transaction ${first}`);
     await assert.rejects(rpc(node, 'eth_sendRawTransaction', await sign(url, 4, payment)), names);
     await assert.rejects(rpc(node, 'eth_estimateGas', { from: payer, to: payee(0), accessList }), names);

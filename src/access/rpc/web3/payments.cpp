@@ -11,9 +11,13 @@ namespace hanse::rpc::web3 {
 
 port::GetPayment read_payment_query(Params& params) {
   const Address sender = params.address(0, "account");
-  const auto id = parse_payment_id(params.text(1, "payment ID"));
+  const std::string text = params.text(1, "payment ID");
+  const auto id = parse_payment_id(text);
   if (!id) params.refuse("invalid params: " + id.error().text);
-  return {sender, id.value_or("")};
+  // A client that hashes another spelling into its transaction would never find the payment.
+  if (id && *id != text)
+    params.refuse("invalid params: give and hash the payment ID without surrounding spaces or quotes");
+  return {sender, text};
 }
 
 Outcome payment_outcome(const std::string& id, const Result<port::GetPayment::Reply>& found) {

@@ -16,10 +16,6 @@ const differences = [
     why: 'a client that sends again because an answer was lost goes on as after the first time; anvil answers an error',
     facts: ['ethers a nonce: the same once more'],
   },
-  {
-    why: 'gas is free: an offer of nothing cannot be raised',
-    facts: ['ethers a nonce: another one that offers nothing either takes its place'],
-  },
   { why: 'a block is final at once; anvil waits for epochs', facts: ['ethers at an old block: the newest block is *'] },
   { why: 'nodes hold no keys; anvil signs for its accounts', facts: ['rpc method: eth_accounts a list'] },
   {

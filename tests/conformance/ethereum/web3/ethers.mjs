@@ -247,7 +247,7 @@ async function nonces(check, { provider, state }) {
   const again = provider.broadcastTransaction(await wallet.signTransaction({ ...common, nonce: nonce + 1 }));
   check.equal('the same once more', await again.then(({ hash }) => hash).catch(({ code }) => code), later.hash);
   const free = provider.broadcastTransaction(await wallet.signTransaction({ ...common, nonce: nonce + 1, value: 7n }));
-  check.ok('another one that offers nothing either takes its place', await free.catch(() => false));
+  check.equal('another call with the same fee', await free.catch(({ code }) => code), 'REPLACEMENT_UNDERPRICED');
   const dearer = await provider.broadcastTransaction(
     await wallet.signTransaction({
       ...common,
