@@ -109,10 +109,11 @@ export async function surviveInterruptions(cash) {
   await runThroughRelay(cash, [...pay, '--acknowledge'], killAfterSubmission);
   await arrives('5');
   for (let i = 0; i < 2; i++) expectFailure(cash, /was executed.*a new --id/, ...pay, '--acknowledge');
-  const withId = [...pay, '--acknowledge', '--id', 'INV-1'];
+  const id = `INV-${cash.token}`;  // An account's IDs apply to all tokens of the group.
+  const withId = [...pay, '--acknowledge', '--id', id];
   await runThroughRelay(cash, withId, killAfterSubmission);
   assert.equal(cash.json(...withId).transaction, cash.json(...withId).transaction);
-  expectFailure(cash, /already used for another payment/, ...cash.command('test1', 'transfer', 'test3', '2', '--id', 'INV-1'));
+  expectFailure(cash, /already used for another payment/, ...cash.command('test1', 'transfer', 'test3', '2', '--id', id));
 
   // Commands for one account take turns.
   const parallel = await Promise.all([runThroughRelay(cash, pay), runThroughRelay(cash, pay)]);
@@ -134,11 +135,11 @@ export async function surviveInterruptions(cash) {
 /** A node reports the opposite of what happened to a payment of 1 from test1 to test3. @param {Fixture} cash */
 export async function withstandFalseReceipts(cash) {
   const pay = cash.command('test1', 'transfer', 'test3', '1'), before = Number(cash.balance('test3'));
-  /** @type {(from: string, to: string) => import('./relay.mjs').Interceptor} */
-  const changeStatus = (from, to) => async request =>
-    JSON.parse(JSON.stringify(await request.forward()).replace(`"status":"${from}"`, `"status":"${to}"`));
+  /** @type {(changes: Record<string, string>) => import('./relay.mjs').Interceptor} */
+  const changeStatus = changes => async request =>
+    JSON.parse(JSON.stringify(await request.forward()), (key, value) => key === 'status' ? changes[value] ?? value : value);
 
-  const denied = await runThroughRelay(cash, pay, changeStatus('0x1', '0x0'));
+  const denied = await runThroughRelay(cash, pay, changeStatus({ '0x1': '0x0', 'succeeded': 'reverted' }));
   assert.match(denied.stderr, /was executed/);
   expectFailure(cash, /was executed.*--acknowledge/, ...pay);
 
@@ -148,7 +149,7 @@ export async function withstandFalseReceipts(cash) {
       cash.send(cash.token, 'setFrozen(address,bool,string)', 'test3', 'true', '');
       isFrozen = true;
     }
-    return changeStatus('0x0', '0x1')(request);
+    return changeStatus({ '0x0': '0x1', 'reverted': 'succeeded' })(request);
   });
   assert.equal(claimed.status, 1);
   assert.match(claimed.stderr, /reported success.*has not been executed/);

@@ -83,7 +83,7 @@ export async function plantSecrets(url) {
   await send(owner, { data: contracts.Unlisted.bytecode + secretWord('code').slice(2) });
   await send(owner, { to: kTableManager, data: tableAbi.encodeFunctionData('createKVTable', ['secrets', 'key', 'value']) });
   const table = await new ethers.Contract(kTableManager, tableAbi, provider).openTable('/tables/secrets');
-  const hidden = await send(victim, { to: richAccount, value: secretBalance, data: secretWord('input'), accessList: accessListOf(kPaymentId) });
+  const hidden = await send(victim, { to: richAccount, value: secretBalance, data: secretWord('input'), type: 1, accessList: accessListOf(kPaymentId) });
   const receipts = [
     hidden,
     await send(owner, { to: table, data: tableAbi.encodeFunctionData('set', ['key', texts.table]) }),

@@ -51,11 +51,9 @@ export async function commands(chain) {
   assert.equal(await balanceOf(url, payee(4)), 5);
 
   // A command without an ID is killed after it has sent. The next equal one shows that payment, and the third pays again.
-  /** @type {ReturnType<typeof command> | undefined} */
-  let killed;
-  const fatal = await startProxy(url, body => (body.includes('sendRaw') && killed?.interrupt(), 'pass'));
+  const fatal = await startProxy(url, body => (body.includes('sendRaw') && killed.interrupt(), 'pass'));
   const unnamed = ['transfer', payee(7), '3', '--from', 'test0', '--rpc'];
-  killed = command(chain, ...unnamed, fatal);
+  const killed = command(chain, ...unnamed, fatal);
   assert.notEqual((await killed).status, 0);
   for (const total of [3, 6]) {
     assert.equal((await command(chain, ...unnamed, url)).status, 0);
