@@ -28,7 +28,8 @@ Result<outbox::Outbox> open_own_outbox(const shell::Profile& profile) {
 
 std::string describe_payment(const Payment& payment) {
   std::vector<TextRow> rows{{"id", payment.id}, {"status", std::string(name_of(payment.state))}};
-  if (payment.call.to || (!payment.digest.is_zero() && !payment.is_cancelling)) {  // Otherwise the call is not known.
+  const bool is_call_known = payment.call.to || (!payment.digest.is_zero() && !payment.is_cancelling);
+  if (is_call_known && !is_superseded(payment)) {
     rows.push_back({"to", payment.call.to ? to_hex0x(*payment.call.to) : "a new contract"});
     rows.push_back({"value", payment.call.value.to_decimal() + " wei"});
   }
@@ -57,6 +58,7 @@ Result<Answer> finish_or_cancel(const OutboxOptions& options, bool cancels) {
   if (cancels) TRY(box.cancel(id));
   const Payment payment = TRY(client::finish_payment(box, id));
   if (is_final(payment.state)) client::UnseenPayment::settle_id(box.store().path() + ".unseen", id);
+  if (!cancels && is_superseded(payment)) TRY(outbox::check_content(payment, Hash()));
   const bool is_as_requested = is_final(payment.state) && (payment.state == State::succeeded) != cancels;
   return Answer{describe_payment(payment), to_json(payment), is_as_requested ? kDone : kFailed};
 }

@@ -82,7 +82,7 @@ Result<std::vector<PendingSpend>> PendingSpends::load() {
   for (const outbox::Payment& payment : TRY(outbox_.store().find_with_notes())) {
     auto spend = TRY(tars::decode<PendingSpend>(payment.note));
     spend.id = payment.id;
-    if (!spend.is_migrated) spend.state = payment.state;
+    if (!spend.is_migrated && !is_superseded(payment)) spend.state = payment.state;
     // Another node may have accepted what one has rejected.
     if (payment.state == outbox::State::not_sent && payment.transaction)
       spend.state = TRY(outbox_.find(payment.id)).value_or(payment).state;
@@ -109,13 +109,12 @@ Result<void> PendingSpends::settle() {
 }
 
 Result<bool> PendingSpends::has_payment(const std::string& id) {
-  const auto payment = TRY(outbox_.find(id));
+  auto payment = TRY(outbox_.find(id));
   if (!payment || payment->state == outbox::State::not_sent) return false;
   if (TRY(outbox_.store().find(id))) return true;
-  return fail(Code::in_use,
-              "transaction {} has used the ID {}, and its status is {}; only the machine that sent it can tell whether "
-              "it is this payment",
-              to_hex0x(payment->transaction.value_or(Hash())), id, name_of(payment->state));
+  payment->has_own_digest = true;
+  TRY(outbox::check_content(*payment, Hash()));
+  return fail(Code::in_use, "payment {} has the status {}", id, name_of(payment->state));
 }
 
 }  // namespace hanse::wallet

@@ -120,7 +120,10 @@ Result<void> Outbox::add_one(OpenPayments& open, Payment request, Result<Added>&
   const bool is_free = !known || (known->state == State::not_sent && !known->transaction);
   if (!is_free && !known->digest.is_zero() && known->digest != request.digest) {
     result = fail(Code::in_use, "the ID {} was already used for another payment", request.id);
-    if (!is_final(known->state)) result = Added{{.id = request.id, .state = State::not_sent}, content};
+    // The ledger can decide only between calls that are the same in each attempt.
+    if (!is_final(known->state) && !request.has_own_digest)
+      result = Added{{.id = request.id, .state = State::not_sent}, content};
+    if (known->has_own_digest && is_superseded(*known)) result = Added{*known, Hash()};
   } else if (known && is_final(known->state)) {
     result = Added{*known, request.has_own_digest ? known->content : content};
   } else if (queued != nullptr) {

@@ -17,9 +17,16 @@ Hash digest_of(const Call& call) {
 
 Result<void> check_content(const Payment& payment, const Hash& content) {
   if (payment.content.is_zero() || payment.content == content || payment.state == State::cancelled) return {};
+  if (payment.has_own_digest)
+    return fail(Code::in_use,
+                "transaction {} has used the ID {}, and its status is {}; only the machine that sent it can tell "
+                "whether it is this payment",
+                to_hex0x(payment.transaction.value_or(Hash())), payment.id, name_of(payment.state));
   return fail(Code::in_use, "the ID {} was already used for another payment: transaction {}, whose status is {}",
               payment.id, to_hex0x(payment.transaction.value_or(Hash())), name_of(payment.state));
 }
+
+bool is_superseded(const Payment& payment) { return !payment.content.is_zero() && payment.digest == payment.content; }
 
 std::string random_id() { return "auto-" + random_token(12); }
 

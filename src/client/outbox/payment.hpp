@@ -110,6 +110,8 @@ Hash digest_of(const Call& call);
 std::string random_id();
 // Fails with in_use if the ledger has the payment's ID for a call whose payment_digest() is not `content`.
 Result<void> check_content(const Payment& payment, const Hash& content);
+// Returns true if the outbox held one call under the ID, and the ledger has recorded another.
+bool is_superseded(const Payment& payment);
 // Errors: corrupt.
 Result<Payment> decode_payment(BytesView stored);
 

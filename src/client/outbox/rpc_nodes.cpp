@@ -3,6 +3,7 @@
 // Implements Node for the Web3 API and for the FISCO BCOS API.
 #include "base/hex.hpp"
 #include "client/outbox/responses.hpp"
+#include "codec/abi.hpp"
 #include "codec/json_writer.hpp"
 
 namespace hanse::outbox {
@@ -16,12 +17,6 @@ Hash chain_of(std::string_view state_root, std::uint64_t time_s, std::string_vie
 // Only a current node says that an ID is unused, or that its group has none. So a lookup of any ID tells both.
 constexpr char kProbeId[] = "hanse-probe";
 
-Result<bool> has_ids(const Response& probe) {
-  const Lookup found = read_payment(kProbeId, probe.result);
-  if (!found && found.error().code != Code::not_supported) return pass(found);
-  return found.has_value();
-}
-
 class RpcNode : public Node {
  public:
   RpcNode(Transport transport, Network network) : transport_(std::move(transport)), network_(std::move(network)) {}
@@ -31,7 +26,7 @@ class RpcNode : public Node {
   std::vector<Lookup> look_up(const Address& account, std::span<const std::string> ids) override {
     std::vector<Lookup> found;
     for (const Response& response : ask_each(ids, [&](const std::string& id) { return payment_request(account, id); }))
-      found.push_back(read_payment(ids[found.size()], response.result));
+      found.push_back(read_lookup(ids[found.size()], response));
     return found;
   }
 
@@ -68,6 +63,22 @@ class RpcNode : public Node {
   virtual Request payment_request(const Address& account, const std::string& id) const = 0;
   virtual Request receipt_request(const Hash& hash) const = 0;
   virtual Request block_request(BlockNumber number) const = 0;
+  virtual bool is_known_to_be_enabled(std::string_view feature) const = 0;
+
+  // A proxy that blocks the look-up responds like a node without payment IDs, but the group's settings differ.
+  Lookup read_lookup(const std::string& id, const Response& response) const {
+    Lookup found = read_payment(id, response.result);
+    if (found || found.error().code != Code::not_supported || !is_known_to_be_enabled(kPaymentIdsKey) ||
+        !is_known_to_be_enabled("feature_execution_v2"))
+      return found;
+    return fail(Code::refused, "the group has payment IDs, but the node or a proxy rejects {}",
+                payment_request({}, id).method);
+  }
+  Result<bool> has_ids(const Response& probe) const {
+    const Lookup found = read_lookup(kProbeId, probe);
+    if (!found && found.error().code != Code::not_supported) return pass(found);
+    return found.has_value();
+  }
 
   Result<std::string> ask(const Request& request) const { return call_one(transport_, request); }
   std::vector<Response> ask_each(const auto& items, const auto& request_of) const {
@@ -162,6 +173,13 @@ class Web3Node final : public RpcNode {
   static Request nonce_request(const Address& account, std::string_view block) {
     return {"eth_getTransactionCount", JsonWriter().begin_array().hex(account).text(block).end_array().take()};
   }
+  bool is_known_to_be_enabled(std::string_view feature) const override {
+    const auto result = ask({"eth_call", fmt::format(R"([{{"to":"0x{:040x}","data":"0x{:.8}{}"}},"latest"])", 0x1000,
+                                                     to_hex(keccak256(as_bytes("getValueByKey(string)"))),
+                                                     to_hex(abi::encode({feature})))});
+    const Bytes output = from_hex(read_text(result, "").value_or("")).value_or(Bytes());
+    return abi::Reader(output).text() == "1";
+  }
   Request send_request(const Bytes& transaction) const override {
     return {"eth_sendRawTransaction", JsonWriter().begin_array().hex(transaction).end_array().take()};
   }
@@ -213,6 +231,9 @@ class NativeNode final : public RpcNode {
 
  private:
   JsonWriter params() const { return JsonWriter().begin_array().text(network().group_text).text(""); }
+  bool is_known_to_be_enabled(std::string_view feature) const override {
+    return read_text(ask({"getSystemConfigByKey", params().text(feature).end_array().take()}), "/value") == "1";
+  }
   Request send_request(const Bytes& transaction) const override {
     return {"sendTransaction", params().hex(transaction).boolean(false).end_array().take()};
   }

@@ -112,6 +112,8 @@ export async function surviveInterruptions(cash) {
   const id = `INV-${cash.token}`;  // An account's IDs apply to all tokens of the group.
   const withId = [...pay, '--acknowledge', '--id', id];
   await runThroughRelay(cash, withId, killAfterSubmission);
+  await arrives('6');
+  expectFailure(cash, /already used for another payment/, ...cash.command('test1', 'transfer', 'test3', '2', '--id', id));
   assert.equal(cash.json(...withId).transaction, cash.json(...withId).transaction);
   expectFailure(cash, /already used for another payment/, ...cash.command('test1', 'transfer', 'test3', '2', '--id', id));
 

@@ -5,7 +5,7 @@ import assert from 'node:assert/strict';
 import { rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { accounts, ethers, rpc, transfer, until } from '../harness/chain.mjs';
-import { balanceOf, command, payee, Signer, startProxy } from './fixture.mjs';
+import { accessListOf, balanceOf, command, payee, Signer, startProxy } from './fixture.mjs';
 
 /** @typedef {import('../harness/chain.mjs').Chain} Chain */
 
@@ -47,6 +47,10 @@ export async function commands(chain) {
   assert.deepEqual(runs.map(({ status, stdout }) => [status, stdout]), Array(3).fill([0, runs[0].stdout]));
   assert.match((await command(chain, ...invoice.map(word => (word === '5' ? '6' : word)), '--rpc', url)).stderr, /already used for another payment/);
   rmSync(join(chain.dir, '../.hanse/outbox'), { recursive: true });
+  for (const [port, ...group] of [[url], [chain.native(0), '--group', 'group0']]) {
+    const hidden = await command(chain, ...invoice, '--rpc', await startProxy(port, () => 'hide look-ups'), ...group);
+    assert.match(hidden.stdout + hidden.stderr, /the group has payment IDs, but the node or a proxy rejects/);
+  }
   assert.equal((await command(chain, ...invoice, '--rpc', chain.native(0), '--group', 'group0')).stdout, runs[0].stdout);
   assert.equal(await balanceOf(url, payee(4)), 5);
 
@@ -59,6 +63,17 @@ export async function commands(chain) {
     assert.equal((await command(chain, ...unnamed, url)).status, 0);
     assert.equal(await balanceOf(url, payee(7)), total);
   }
+
+  // While a payment is interrupted, another machine uses its ID for a different one.
+  const withholding = await startProxy(url, body => (body.includes('sendRaw') ? (withheld.interrupt(), 'lose request') : 'pass'));
+  const withheld = command(chain, 'transfer', payee(8), '1', '--id', 'taken', '--from', 'test0', '--rpc', withholding);
+  await withheld;
+  const nonce = Number(await rpc(url, 'eth_getTransactionCount', accounts[0].address, 'latest'));
+  const other = { type: 1, chainId: 20200, nonce, gasLimit: 50_000, gasPrice: 0, to: payee(9), value: 7, accessList: accessListOf('taken') };
+  await rpc(url, 'eth_sendRawTransactionSync', await accounts[0].signTransaction(other));
+  const finished = await command(chain, 'outbox', 'finish', 'taken', ...from);
+  assert.deepEqual([finished.status, finished.stdout], [1, '']);
+  assert.match(finished.stderr, /already used for another payment/);
 
   // The first payment fills the proposal that cannot be decided, so the second can still be replaced.
   chain.run('chain', 'stop', `${chain.dir}/node1`);

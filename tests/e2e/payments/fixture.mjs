@@ -30,7 +30,7 @@ export function command(chain, ...args) {
 
 /**
  * Forwards to a node. `fate` decides for each body. With 'answer stale', it forwards to `staleUrl` as well, and returns
- * that response.
+ * that response. With 'hide look-ups', the node gets an unknown method in place of each payment look-up.
  * @param {string} url @param {(body: string) => string} fate
  */
 export async function startProxy(url, fate, staleUrl = url) {
@@ -40,7 +40,8 @@ export async function startProxy(url, fate, staleUrl = url) {
       if (decided === 'lose request') throw new Error(decided);
       if (decided === 'be busy') return void outgoing.writeHead(503).end();
       if (decided === 'repeat request' || decided === 'answer stale') await post(url, body, 60_000);
-      const { text } = await post(decided === 'answer stale' ? staleUrl : url, body, 60_000);
+      const forwarded = decided === 'hide look-ups' ? body.replaceAll('getPayment', 'blocked') : body;
+      const { text } = await post(decided === 'answer stale' ? staleUrl : url, forwarded, 60_000);
       if (decided === 'lose response') throw new Error(decided);
       outgoing.setHeader('content-type', 'application/json').end(text);
     } catch { outgoing.destroy(); }
