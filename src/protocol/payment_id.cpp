@@ -36,7 +36,10 @@ std::optional<std::string> unquote(std::string_view text) {
   std::string plain;
   for (std::size_t i = 1; i < text.size(); ++i) {
     if (text[i] == '"') return i + 1 == text.size() ? std::optional(plain) : std::nullopt;
-    if (text[i] == '\\' && (++i == text.size() || (text[i] != '"' && text[i] != '\\'))) break;
+    if (text[i] == '\\') {
+      ++i;
+      if (i == text.size() || (text[i] != '"' && text[i] != '\\')) break;
+    }
     plain += text[i];
   }
   return std::nullopt;

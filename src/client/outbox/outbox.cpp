@@ -199,7 +199,7 @@ Lookup Outbox::find_in_ledger(const std::string& id) {
 
 Lookup Outbox::find(const std::string& id) {
   if (const auto just = store_->finished().find(id); just != store_->finished().end()) return just->second;
-  const std::optional<Payment> row = TRY(store_->find(id));
+  std::optional<Payment> row = TRY(store_->find(id));
   if (row && row->state != State::not_sent) return row;
   const std::optional<Payment> recorded = TRY(find_in_ledger(id));
   return recorded ? recorded : row;

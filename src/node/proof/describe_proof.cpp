@@ -56,9 +56,9 @@ bool is_payment(const ProvenRow& fact) {
 
 std::string describe_payment(const ProvenRow& fact, const Proven& proven) {
   const BytesView row = fact.row;
-  const std::string words = fmt::format("After block {}, account {} had {}used the payment ID whose hash is {}.\n",
-                                        proven.block.header.number, to_hex0x(row.first(Address::kSize)),
-                                        fact.value ? "" : "not ", to_hex0x(row.last(Hash::kSize)));
+  std::string words = fmt::format("After block {}, account {} had {}used the payment ID whose hash is {}.\n",
+                                  proven.block.header.number, to_hex0x(row.first(Address::kSize)),
+                                  fact.value ? "" : "not ", to_hex0x(row.last(Hash::kSize)));
   const auto record = decode_payment_record(fact.value).value_or(std::nullopt);
   if (!record) return words;
   return words + fmt::format("Its transaction is {} in block {}, and its status is {}.\n",
