@@ -25,10 +25,12 @@ enum class Risk : std::uint8_t {
   overwrite,
   version,
   outside_window,
+  irreversible,
+  lockout,
 };
-inline constexpr std::string_view kRiskNames[] = {"outage",      "rollback",    "absent-members", "data-loss",
-                                                  "unseen-copy", "double-vote", "two-primaries",  "old-credentials",
-                                                  "revoked-key", "overwrite",   "version",        "outside-window"};
+inline constexpr std::string_view kRiskNames[] = {
+    "outage",          "rollback",    "absent-members", "data-loss", "unseen-copy",    "double-vote",  "two-primaries",
+    "old-credentials", "revoked-key", "overwrite",      "version",   "outside-window", "irreversible", "lockout"};
 constexpr std::string_view name_of(Risk risk) { return kRiskNames[static_cast<std::size_t>(risk)]; }
 
 class Risks {

@@ -38,6 +38,8 @@ enum class Feature : std::uint8_t {
   adjustable_limits = 22,      // the code size limit and the declared gas limit are settings (protocol/limits.hpp)
   fisco2_rules = 23,           // the transactions and contracts of FISCO BCOS 2.x (docs/develop/fisco-bcos-2.md)
   payment_ids = 24,            // at most one transaction runs per sender and payment ID (protocol/payment_id.hpp)
+  explicit_grants = 25,        // deploying gives no power over a contract; tables and links belong to their creators
+  no_ring_signatures = 26,     // the ring signature contract, whose signatures name their signer, is disabled
 };
 
 struct NamedFeature {
@@ -71,6 +73,8 @@ constexpr NamedFeature kFeatures[] = {
     {Feature::adjustable_limits, "adjustable_limits", true},
     {Feature::fisco2_rules, "fisco2_rules", true},
     {Feature::payment_ids, "payment_ids"},
+    {Feature::explicit_grants, "explicit_grants"},
+    {Feature::no_ring_signatures, "no_ring_signatures"},
 };
 
 struct Features {
