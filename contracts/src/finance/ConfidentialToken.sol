@@ -9,6 +9,7 @@ import {BuiltIn, IConfidential} from "../builtin/BuiltIn.sol";
 import {Clock} from "../time/Clock.sol";
 import {EncryptedBalances} from "./EncryptedBalances.sol";
 import {Operation, OperationContext, ProofContext} from "./ProofContext.sol";
+import {FrozenAccounts} from "./FrozenAccounts.sol";
 import {HolderList, RegulatedToken} from "./RegulatedToken.sol";
 
 /// @title Confidential token
@@ -318,6 +319,7 @@ contract ConfidentialToken is RegulatedToken {
         if (Clock.nowSeconds() > ended.deadline) revert Expired(ended.deadline);
         _requireNotFrozen(msg.sender);
         _requireActive(ended.from);
+        FrozenAccounts.requireNormal(ended.from);
         _requireActive(ended.to);
         _creditHold(id, ended.to, ended.epoch, _bucketOf(ended.amount, true));
         emit ConfidentialTransfer(ended.from, ended.to, ended.epoch, ended.amount, ended.ref);

@@ -5,6 +5,7 @@ pragma solidity ^0.8.27;
 import {Ownable, Ownable2Step} from "@openzeppelin/contracts/access/Ownable2Step.sol";
 import {ERC20} from "@openzeppelin/contracts/token/ERC20/ERC20.sol";
 import {SafeCast} from "@openzeppelin/contracts/utils/math/SafeCast.sol";
+import {FrozenAccounts} from "./FrozenAccounts.sol";
 
 /// @title Loyalty points with several issuers
 /// @notice Customers earn points from one issuer and redeem them at any issuer. Each issuer has a position: the points
@@ -131,6 +132,11 @@ contract Points is ERC20, Ownable2Step {
     /// @return Zero.
     function decimals() public view virtual override returns (uint8) {
         return 0;
+    }
+
+    function _spendAllowance(address holder, address spender, uint256 amount) internal virtual override {
+        FrozenAccounts.requireNormal(holder);
+        super._spendAllowance(holder, spender, amount);
     }
 
     function _activeIssuer(address account) private view returns (Issuer storage issuer) {

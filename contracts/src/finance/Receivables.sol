@@ -7,6 +7,7 @@ import {IERC20} from "@openzeppelin/contracts/token/ERC20/IERC20.sol";
 import {SafeERC20} from "@openzeppelin/contracts/token/ERC20/utils/SafeERC20.sol";
 import {ReentrancyGuard} from "@openzeppelin/contracts/utils/ReentrancyGuard.sol";
 import {Clock} from "../time/Clock.sol";
+import {FrozenAccounts} from "./FrozenAccounts.sol";
 
 /// @title Invoices that can be split, transferred and paid
 /// @notice An invoice that its debtor accepts becomes an ERC-1155 token with one unit per unit of cash owed. A holder
@@ -193,6 +194,15 @@ contract Receivables is ERC1155, ReentrancyGuard {
     /// @return True if the invoice is accepted, unpaid and past its due time.
     function isOverdue(uint256 id) public view returns (bool) {
         return _invoices[id].status == Status.Accepted && Clock.nowSeconds() > _invoices[id].dueTime;
+    }
+
+    function _update(address from, address to, uint256[] memory ids, uint256[] memory values)
+        internal
+        virtual
+        override
+    {
+        if (from != address(0) && from != msg.sender) FrozenAccounts.requireNormal(from);
+        super._update(from, to, ids, values);
     }
 
     function _invoiceWithStatus(uint256 id, Status status) private view returns (Invoice storage invoice) {

@@ -5,6 +5,7 @@ pragma solidity ^0.8.27;
 import {AccessControl} from "@openzeppelin/contracts/access/AccessControl.sol";
 import {ERC20} from "@openzeppelin/contracts/token/ERC20/ERC20.sol";
 import {Pausable} from "@openzeppelin/contracts/utils/Pausable.sol";
+import {FrozenAccounts} from "./FrozenAccounts.sol";
 import {HolderList} from "./HolderList.sol";
 
 /// @title Regulated token
@@ -218,6 +219,7 @@ contract RegulatedToken is ERC20, AccessControl, Pausable {
     // A spender need not be admitted, because it never holds the tokens.
     function _spendAllowance(address owner, address spender, uint256 amount) internal virtual override {
         _requireNotFrozen(spender);
+        FrozenAccounts.requireNormal(owner);
         // Otherwise anyone could record a payment of zero, with any reference, in another account's name.
         if (allowance(owner, spender) == 0) revert ERC20InsufficientAllowance(spender, 0, amount);
         super._spendAllowance(owner, spender, amount);

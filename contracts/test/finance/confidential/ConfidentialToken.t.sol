@@ -203,6 +203,13 @@ contract ConfidentialTokenTest is Fixture {
         rejects(settler, release, PAUSED);
     }
 
+    function test_TheCommitteesFreezeBlocksARelease() public {
+        send(holding(300));
+        // This code returns 1, which means frozen.
+        vm.etch(address(0x10003), hex"60015f5260205ff3");
+        rejects(settler, release, bytes4(keccak256("FrozenByCommittee(address)")));
+    }
+
     function test_AHoldWithoutADeadlineCannotHideMoneyFromASeizure() public {
         Spend memory spend = holding(300);
         spend.deadline = type(uint64).max;
