@@ -154,6 +154,8 @@ constexpr NamedFeature kSwitches[] = {{Feature::state_trie, "feature_state_trie"
                                       {Feature::timed_governance, "feature_timed_governance"},
                                       {Feature::adjustable_limits, "feature_adjustable_limits"},
                                       {Feature::payment_ids, kPaymentIdsKey},
+                                      {Feature::explicit_grants, "feature_explicit_grants"},
+                                      {Feature::no_ring_signatures, "feature_no_ring_signatures"},
                                       {Feature::tx_identity_v2, kIdentityV2Key}};
 constexpr std::string_view kVersionAtFirst = "3.16.4";  // whose clients and contracts this ledger serves
 

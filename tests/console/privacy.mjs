@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// The page Privacy: both examples run to their end, and the chain holds what the page says and no secret before its time.
+// The page Privacy: the auction runs to its end, and the chain holds what the page says and no secret before its time.
 import assert from 'node:assert/strict';
 import { ethers, rpc } from '../e2e/harness/chain.mjs';
 import { go, look, press, see, type, withBrowser } from './browser.mjs';
@@ -50,27 +50,9 @@ async function holdAuction(page, web3) {
   assert.equal(Number(await rpc(web3, 'eth_call', { to: await addressIn(panel), data: ethers.id('highest()').slice(0, 10) }, 'latest')), amounts[1]);
 }
 
-async function holdEvaluation(page) {
-  const panel = page.getByRole('region', { name: 'Blind evaluation' });
-  await press(panel, 'Start an evaluation');
-  await type(panel, 'Score', '101');
-  await press(panel, 'Encrypt and send');
-  await see(panel, 'Enter an integer from 0 to 100');
-  for (const [i, score] of [87, 87, 62].entries()) {
-    await type(panel, 'Score', String(score));
-    await press(panel, 'Encrypt and send');
-    await rowsOf(panel).nth(i + 1).waitFor();
-    await panel.getByRole('button', { name: 'Encrypt and send' }).click({ trial: true });
-  }
-  assert.equal(new Set(await panel.locator('td.mono').allTextContents()).size, 4, 'equal scores have different ciphertexts');
-  await press(panel, 'Decrypt total');
-  await see(panel, 'Total score: 236');
-}
-
 export const run = () => withDev(({ url, web3 }) => withBrowser(async newTab => {
   const page = await newTab();
   await page.goto(`${url}/#/group0/privacy`);
   await holdAuction(page, web3);
-  await holdEvaluation(page);
   await look(page, 'privacy');
 }));

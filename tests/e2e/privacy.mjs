@@ -61,7 +61,7 @@ async function compareWithOracles(chain, own) {
   if (!signatures) console.log('group and ring signatures: only the kept cases ran, because --signatures names no oracle');
 }
 
-await accept('privacy', { funded: false }, async chain => {
+await accept('privacy', { funded: false, withoutFeatures: ['no_ring_signatures'] }, async chain => {
   await switchOn(chain);
   const counts = await compare(chain.web3(0), kept);
   for (const kind of kindNames) assert(counts[kind].right > 0 && counts[kind].wrong > 0, `the kept cases of ${kind} are right and wrong`);

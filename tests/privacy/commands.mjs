@@ -6,7 +6,7 @@ import { spawnSync } from 'node:child_process';
 import { createPrivateKey } from 'node:crypto';
 import { mkdirSync, openSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { ethers, hanse } from '../e2e/harness/chain.mjs';
+import { ethers, hanse, root } from '../e2e/harness/chain.mjs';
 import { ciphertextOf, paillierLibrary } from './oracles.mjs';
 
 class Shell {
@@ -69,6 +69,7 @@ function useGroup(shell, bits) {
   shell.save('signature', signature.replace(/.{76}/g, '$&\n'));
   same(shell.json(`group verify jury signature ${message}`), { holds: true, signed_bytes: 64 });
   same(shell.run(`group open jury signature ${message}`), certificates[1]);
+  shell.refuses(`group verify jury signature ${message.repeat(5)}`, /cover only the first/);
   shell.refuses('group verify jury signature rejected', /invalid for this message and group/);
   shell.refuses(`group sign jury ${message.repeat(5)} --key bob.key`, /sign the message's hex-encoded hash/);
   shell.refuses('group sign jury approved --key jury/public.key', /jury\/public.key: the member's key: field A is missing/);
@@ -76,17 +77,20 @@ function useGroup(shell, bits) {
   return [`group yes ${signature} ${message} ${group}`, `group no ${signature} rejected ${group}`];
 }
 
+// The signature is FISCO BCOS's, because Hanse creates none.
 function useRing(shell) {
-  const keys = [0, 1, 2].map(i => shell.run(`ring new ring${i}.key --position ${i}`));
+  const kept = readFileSync(join(root, 'tests/privacy/vectors/cases.txt'), 'utf8').split('\n').find(line => line.startsWith('ring yes'));
+  const [, , signature, message, parameters] = kept.split(' ');
+  const fields = JSON.parse(Buffer.from(signature, 'base64').toString());
+  const keys = Array.from({ length: Number(fields.num) }, (_, i) => Buffer.from(fields[`pk${i}`]).toString('base64'));
   shell.save('ring', keys.join('\n\ufeff'));
-  shell.save('fewer', keys.slice(0, 2).join('\n'));
-  const signature = shell.run('ring sign approved --key ring2.key --ring ring'), parameters = shell.run('ring parameters');
+  shell.save('stranger', shell.run('ring new stranger.key'));
   shell.save('parameters', parameters);
-  same(shell.json('ring verify - approved --ring ring --parameters parameters', signature).signer, 2);
-  shell.refuses('ring verify - approved --ring fewer', /ring does not match/, signature);
-  shell.refuses('ring verify - rejected --ring ring', /invalid for this message and ring/, signature);
-  shell.refuses('ring sign approved --key ring2.key --ring fewer', /not in the ring/);
-  return [`ring yes ${signature} approved ${parameters}`, `ring no ${signature} rejected ${parameters}`];
+  const verify = (text, ring) => `ring verify - ${text} --ring ${ring} --parameters parameters`;
+  same(shell.json(verify(message, 'ring'), signature).holds, true);
+  shell.refuses(verify(message, 'stranger'), /ring does not match/, signature);
+  shell.refuses(verify('rejected', 'ring'), /invalid for this message and ring/, signature);
+  return [kept];
 }
 
 function useProofs(shell) {

@@ -15,6 +15,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { json } from 'node:stream/consumers';
 import { accounts, assert, Chain, ethers, hanse, kSinceStateTries, option, until } from '../e2e/harness/chain.mjs';
+import { keylessDeployment } from '../e2e/harness/keyless.mjs';
 import { plantFaults } from './faults.mjs';
 
 const scratch = mkdtempSync(join(tmpdir(), 'hanse-vectors-')), file = join(scratch, 'proof.json');
@@ -128,9 +129,11 @@ async function claims(group) {
   prove('absent row', '--table', 'prices', '--key', 'salt');
 }
 
-async function rareTypes({ prove, web3 }) {
+async function rareTypes({ chain, prove, web3 }) {
   const delegation = await payee.authorize({ address: nobody, nonce: 0, chainId: 20200 });
-  const [unbound, delegating] = await web3({ type: 0, chainId: 0, to: nobody }, { type: 4, to: nobody, authorizationList: [delegation] });
+  const [, delegating] = await web3({ to: keylessDeployment.sender, value: keylessDeployment.cost }, { type: 4, to: nobody, authorizationList: [delegation] });
+  const [unbound] = await batch(chain.web3(0), 'eth_sendRawTransaction', [keylessDeployment.raw]);
+  await until('its receipt', 120_000, async () => (await batch(chain.web3(0), 'eth_getTransactionReceipt', [unbound]))[0]);
   prove('legacy transaction without a chain id', '--tx', unbound);
   prove('type 4 receipt', '--receipt', delegating);
 }

@@ -49,7 +49,7 @@ class Sender {
 
 async function typedTransactions(chain, other) {
   const to = accounts[9].address, accessList = [{ address: probeOf(), storageKeys: [`0x${number(0)}`] }];
-  for (const fields of [{ type: 0 }, { type: 0, chainId: 0 }, { type: 1, accessList }, { type: 2, accessList }]) await other.send({ to, value: 10n ** 15n, ...fields });
+  for (const fields of [{ type: 0 }, { type: 1, accessList }, { type: 2, accessList }]) await other.send({ to, value: 10n ** 15n, ...fields });
   const delegate = accounts[8], authorizationList = [delegate.authorizeSync({ address: probeOf(), chainId: 20200, nonce: 0 })];
   await other.send({ type: 4, to: delegate.address, authorizationList, data: probe.encodeFunctionData('store', [1, 2, 'delegated']) });
   const receipts = await other.sendTogether(Array.from({ length: 60 }, (_, i) => ({ to, value: i })));

@@ -3,7 +3,9 @@
 // What a build offers, a line each: commands with options and arguments, methods with parameters, metrics with labels. What
 // must be given has a line `must …` besides. (Configuration keys: the nodes of a stored chain start with them, or not.)
 import { execFileSync } from 'node:child_process';
-import { hanse, rpc } from '../e2e/harness/chain.mjs';
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { hanse, root, rpc } from '../e2e/harness/chain.mjs';
 import { Development } from './development.mjs';
 
 // A section of CLI11's help: its lines `  NAME TYPE …  what it is`, of which TYPE is missing for a flag.
@@ -61,10 +63,16 @@ export async function surfaceOf(chain) {
   } finally { await development.stop(); }
 }
 
+function hasUpgradeStep(line) {
+  const read = path => readFileSync(join(root, path), 'utf8');
+  const removed = read('tests/released/removed.txt').split('\n').filter(row => /^[^#]/.test(row)).map(row => row.split(' | '));
+  return removed.some(([pattern, words]) => new RegExp(pattern).test(line) && read('CHANGELOG.md').includes(words));
+}
+
 // What `was` offered and `is` does not, and what `is` asks for that `was` did not.
 export function compareSurface(was, is) {
   const old = new Set(was), present = new Set(is);
-  const gone = was.filter(line => !line.startsWith('must ') && !present.has(line)).map(line => `gone: ${line}`);
+  const gone = was.filter(line => !line.startsWith('must ') && !present.has(line) && !hasUpgradeStep(line)).map(line => `gone: ${line}`);
   const subject = must => must.split(' ').slice(1, -1).join(' ');
   const asked = is.filter(line => line.startsWith('must ') && !old.has(line) && (old.has(`command ${subject(line)}`) || old.has(`method ${subject(line)}`)));
   return [...gone, ...asked.map(line => `asked for besides: ${line.slice(5)}`)];

@@ -6,6 +6,7 @@ import { spawn } from 'node:child_process';
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { accounts, assert, ethers, freePorts, hanse, post, root, until } from '../../tests/e2e/harness/chain.mjs';
+import { keylessDeployment } from '../../tests/e2e/harness/keyless.mjs';
 import { compiled } from '../../tests/conformance/ethereum/web3/contracts.mjs';
 import { genesisArguments, rowClaim, signedHeader } from './arguments.mjs';
 
@@ -153,13 +154,13 @@ async function checkEpochs() {
 
 // The vectors have neither of these two forms of a transaction.
 async function checkOwnChain() {
-  const payer = accounts[1], fields = { to: accounts[2].address, value: 3, data: '0x0102', gasLimit: 200_000 };
-  const price = await rpc('eth_gasPrice'), authorization = await accounts[3].authorize({ address: fields.to, chainId: 20200, nonce: 0 });
-  for (const form of [{ type: 0, chainId: 0, nonce: 0, gasPrice: price },
-    { type: 4, chainId: 20200, nonce: 1, maxFeePerGas: price, authorizationList: [authorization] }]) {
-    const { transactionHash: hash } = await receiptOf(await rpc('eth_sendRawTransaction', await payer.signTransaction({ ...fields, ...form })));
+  const price = await rpc('eth_gasPrice'), authorization = await accounts[3].authorize({ address: accounts[2].address, chainId: 20200, nonce: 0 });
+  const fields = { type: 4, chainId: 20200, nonce: 0, maxFeePerGas: price, authorizationList: [authorization], data: '0x0102', gasLimit: 200_000 };
+  const funding = await accounts[1].signTransaction({ ...fields, to: keylessDeployment.sender, value: keylessDeployment.cost });
+  for (const raw of [funding, keylessDeployment.raw]) {
+    const { transactionHash: hash } = await receiptOf(await rpc('eth_sendRawTransaction', raw)), sent = ethers.Transaction.from(raw);
     const proof = await rpc('hanse_getProof', { kind: 'receipt', hash }, 'latest', 0), { fact } = await factsOf(proof.genesis, proof);
-    deepStrictEqual([fact.hash, fact.from, fact.value, fact.input], [hash, payer.address.toLowerCase(), '3', fields.data]);
+    deepStrictEqual([fact.hash, fact.from, fact.value, fact.input], [hash, sent.from.toLowerCase(), String(sent.value), sent.data]);
   }
 }
 

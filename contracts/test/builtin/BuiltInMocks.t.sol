@@ -28,6 +28,16 @@ contract BuiltInMocksTest is InvariantTest {
         vm.assertEq(BuiltIn.BFS.readlink("/apps/handler/1"), address(handler));
     }
 
+    function test_OnlyTheCreatorAndItsWritersChangeATable() public {
+        IKVTable table = _createKVTable("owned");
+        vm.prank(address(1));
+        vm.expectPartialRevert(bytes4(keccak256("Error(string)")));
+        table.set("key", "value");
+        BuiltIn.BFS.setWriter("/tables/owned", address(1), true);
+        vm.prank(address(1));
+        table.set("key", "value");
+    }
+
     function test_InstallingAgainKeepsTables() public {
         handler.insert(1, 2);
         BuiltInMocks.install();

@@ -60,7 +60,7 @@ Hash web3_transaction_hash(BytesView signed_transaction) { return keccak256(sign
 Bytes sign_native(const Account& account, const NativeOrder& order) {
   Transaction tx;
   tx.kind = TransactionKind::native;
-  tx.type = 1;
+  tx.type = 2;
   tx.nonce_text = order.nonce.empty() ? random_nonce() : order.nonce;
   tx.block_limit = order.block_limit;
   tx.to = order.to;

@@ -36,7 +36,7 @@ struct Web3Order {
 Bytes sign_web3(const Account& account, const Web3Order& order);           // EIP-1559 envelope
 Hash web3_transaction_hash(BytesView signed_transaction);                  // Keccak-256 of the envelope
 
-// What a native (FISCO BCOS) transaction asks for; version 1, so that it can carry a value and a gas limit.
+// What a native (FISCO BCOS) transaction asks for; version 2, whose extension fixes the sizes of its fields.
 struct NativeOrder {
   std::string_view chain_id, group_id;
   BlockNumber block_limit = 0;                   // the last block that may hold it: head + up to 1000

@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <tuple>
 
+#include "base/hex.hpp"
 #include "os/files.hpp"
 
 namespace hanse::admin {
@@ -90,6 +91,9 @@ Result<Assembly> assemble(ChainPlan plan, std::vector<SavedRequest> requests) {
       organisations.push_back(&node);
       out.chain.authorities += node.authority;
     }
+  std::string founding = std::to_string(time_of(out.nodes));
+  for (const NodeRequest& node : out.nodes) founding += to_hex(node.groups.front().node);
+  assign_chain_ids(plan, founding);
   for (const NodeRequest& node : out.nodes) out.chain.peers.push_back(node.address);
   for (std::size_t i = 0; i < plan.groups.size(); ++i) {
     Founders founders;

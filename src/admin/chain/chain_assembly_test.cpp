@@ -10,6 +10,7 @@
 #include "admin/chain/test_organisations.hpp"
 #include "admin/layout/trust_bundle.hpp"
 #include "keys/key_file.hpp"
+#include "protocol/chain_name.hpp"
 
 namespace hanse::admin {
 namespace {
@@ -38,6 +39,20 @@ TEST(ChainAssembly, IsTheSameForAllWhateverTheOrder) {
   EXPECT_EQ(split_certificates(first.chain.authorities).size(), 3u);
   EXPECT_EQ(spoken_digest(first.chain.groups[0]).size(), 49u);
   EXPECT_NE(spoken_digest(first.chain.groups[0]), spoken_digest(first.chain.groups[1]));
+}
+
+TEST(ChainAssembly, GivesEachChainItsOwnIds) {
+  TestOrganisations all;
+  const Files one{all.request("bank-a")}, another{all.request("bank-a")};
+  const GroupConfig first = all.assemble(one).value().chain.groups.at(0).config;
+  const GroupConfig second = all.assemble(another).value().chain.groups.at(0).config;
+  EXPECT_NE(first.chain_id, second.chain_id);
+  EXPECT_NE(first.web3_chain_id, second.web3_chain_id);
+  EXPECT_EQ(chain_name_of(first.chain_id), "chain0");
+  all.plan.fund_test_accounts = true;
+  const GroupConfig test = all.assemble(one).value().chain.groups.at(0).config;
+  EXPECT_EQ(test.chain_id, "chain0");
+  EXPECT_EQ(test.web3_chain_id, 20'200U);
 }
 
 TEST(ChainAssembly, AnOrganisationHasOneVoteForAllItsNodes) {

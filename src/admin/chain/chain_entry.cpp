@@ -22,6 +22,7 @@
 #include "node/config/paths.hpp"
 #include "node/stores/store_state.hpp"
 #include "os/files.hpp"
+#include "protocol/chain_name.hpp"
 
 namespace hanse::admin {
 namespace {
@@ -49,7 +50,7 @@ Result<const Genesis*> genesis_for(const node::NodeConfig& node, const node::Gro
                 "{} is configured for group {}, which is missing from the chain or the invitation (see `hanse chain "
                 "invite --group`)",
                 node.name, group.id);
-  if (found->config.chain_id != node.chain_id)
+  if (chain_name_of(found->config.chain_id) != node.chain_id)
     return fail(Code::bad_config, "{} is configured for chain {}, not {}", node.name, node.chain_id,
                 found->config.chain_id);
   return &*found;

@@ -29,6 +29,7 @@
 #include "node/journal/folder_writer.hpp"
 #include "os/files.hpp"
 #include "os/poll_until.hpp"
+#include "protocol/chain_name.hpp"
 #include "server/lock/node_lock.hpp"
 
 namespace hanse::admin {
@@ -206,7 +207,7 @@ Result<std::optional<GroupFolder>> group_folder(const LocalNode& node, const std
 
 Result<void> check_joinable(const LocalNode& node, const Genesis& genesis) {
   const std::string& id = genesis.config.group_id;
-  if (genesis.config.chain_id != node.config.chain_id)
+  if (chain_name_of(genesis.config.chain_id) != node.config.chain_id)
     return fail(Code::refused, "group {} belongs to chain {}, but {} belongs to chain {}", id, genesis.config.chain_id,
                 node.name, node.config.chain_id);
   const auto group = TRY(group_folder(node, id));

@@ -14,6 +14,7 @@
 #include "base/utc_time.hpp"
 #include "keys/key_file.hpp"
 #include "os/files.hpp"
+#include "protocol/chain_name.hpp"
 
 namespace hanse::admin {
 namespace {
@@ -43,7 +44,8 @@ Result<GroupFiles> make_group(const ChainPlan& plan, std::size_t index, TimeMs n
 
 Result<void> write_identities(node::FolderWriter& writer, const ChainPlan& plan) {
   const auto validity = x509::Validity::days(plan.certificate_days);
-  const auto authority = TRY(write_authority(writer, plan.chain_id + "-ca", validity, plan.certificates));
+  const auto authority =
+      TRY(write_authority(writer, chain_name_of(plan.chain_id) + "-ca", validity, plan.certificates));
   for (std::size_t i = 0; i < plan.node_count; ++i) {
     const std::string name = node_name(i);
     TRY(write_node_identity(writer, name, authority, name, authority.certificate, validity));
@@ -96,8 +98,9 @@ Result<void> write_chain_files(node::FolderWriter& writer, const ChainPlan& plan
 
 }  // namespace
 
-Result<void> write_chain(const ChainPlan& plan, const std::string& folder) {
+Result<void> write_chain(ChainPlan plan, const std::string& folder) {
   TRY(check_plan(plan));
+  assign_random_chain_ids(plan);
   const bool is_durable = plan.storage != node::StorageEngine::memory;
   if (is_durable) TRY(check_issuing_clock(folder, wall_clock_ms()));
   return node::write_folder(folder, is_durable,

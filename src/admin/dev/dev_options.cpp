@@ -81,10 +81,11 @@ Result<ChainPlan> chain_of(const DevOptions& options, const std::vector<KeyPair>
   TRY(check_alone(options));
   ChainPlan plan = options.plan;
   plan.groups = {{.id = "group0", .suite = options.suite()}};
+  plan.is_for_development = true;
   number_default_ids(plan);
   if (options.uses_free_ports) TRY(assign_free_ports(plan));
   plan.balances = balances_of(options, accounts);
-  plan.web3_chain_id = options.chain_id.value_or(plan.web3_chain_id);
+  plan.web3_chain_id = options.chain_id.value_or(GroupConfig().web3_chain_id);
   plan.block_gas_limit = options.gas_limit.value_or(GroupConfig().block_gas_limit);
   if (options.timestamp_s) plan.timestamp_ms = static_cast<TimeMs>(*options.timestamp_s) * 1000;
   plan.allows_any_origin = true;

@@ -27,6 +27,7 @@
 #include "node/stores/store_directory.hpp"
 #include "node/stores/store_state.hpp"
 #include "os/files.hpp"
+#include "protocol/chain_name.hpp"
 #include "protocol/genesis.hpp"
 #include "storage/kv/kv_store.hpp"
 #include "storage/kv/verify_store.hpp"
@@ -49,7 +50,7 @@ void look_at_validity(const node::NodeConfig& config, std::int64_t now_s, Findin
 
 Result<Genesis> load_genesis(const node::NodeConfig& config, const node::GroupFolder& group) {
   auto genesis = TRY(Genesis::load(group.genesis_file));
-  if (genesis.config.group_id != group.id || genesis.config.chain_id != config.chain_id)
+  if (genesis.config.group_id != group.id || chain_name_of(genesis.config.chain_id) != config.chain_id)
     return fail(Code::bad_config,
                 "{} is the genesis of group {} of chain {}, but config.ini specifies group {} of chain {}",
                 group.genesis_file, genesis.config.group_id, genesis.config.chain_id, group.id, config.chain_id);

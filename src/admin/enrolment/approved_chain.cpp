@@ -11,6 +11,7 @@
 #include "net/address.hpp"
 #include "net/client/server_url.hpp"
 #include "os/files.hpp"
+#include "protocol/chain_name.hpp"
 
 namespace hanse::admin {
 namespace {
@@ -92,7 +93,8 @@ Result<std::optional<Invitation>> choose_chain(const ChainChoice& choice, const 
 Result<void> check_node_fits(const NodeRequest& node, const Invitation& chain) {
   for (const RequestedGroup& group : node.groups) {
     const auto fits = [&](const Genesis& one) {
-      return one.config.chain_id == node.chain_id && one.config.group_id == group.id && one.config.suite == group.suite;
+      return chain_name_of(one.config.chain_id) == node.chain_id && one.config.group_id == group.id &&
+             one.config.suite == group.suite;
     };
     if (std::ranges::none_of(chain.groups, fits))
       return fail(Code::bad_config,
@@ -113,7 +115,7 @@ Result<void> trust_in_chain(const std::string& folder, const std::string& file, 
   if (text.contains("BEGIN X509 CRL")) return trust_revocations(file, text, chain);
   if (!text.contains("[request]")) return trust_certificates(file, text, chain);
   const auto request = TRY(read_request(text, file));
-  if (const std::string& id = chain.groups.front().config.chain_id; request.chain_id != id)
+  if (const std::string id = chain_name_of(chain.groups.front().config.chain_id); request.chain_id != id)
     return fail(Code::bad_config, "{} is for chain {}, not {}", file, request.chain_id, id);
   chain.authorities = TRY(add_authority(chain.authorities, request.authority));
   add_peer(chain, request.address);

@@ -22,6 +22,7 @@
 #include "node/config/config_edit.hpp"
 #include "node/config/paths.hpp"
 #include "os/files.hpp"
+#include "protocol/chain_name.hpp"
 #include "server/lock/node_lock.hpp"
 
 namespace hanse::admin {
@@ -103,7 +104,8 @@ Result<std::string> plan_config_text(const ConfigureRequest& request, Invitation
     for (const std::string& key : settings.keys(section)) edits.push_back({section, key, settings.find(section, key)});
   edits.push_back({"node", "name", request.name});
   const std::string known_chain = current.text_or("node", "chain", node::NodeConfig().chain_id);
-  edits.push_back({"node", "chain", chain.groups.empty() ? known_chain : chain.groups.front().config.chain_id});
+  edits.push_back(
+      {"node", "chain", chain.groups.empty() ? known_chain : chain_name_of(chain.groups.front().config.chain_id)});
   for (const Genesis& genesis : chain.groups)
     if (const std::string path = "groups/" + genesis.config.group_id;
         node::path_exists(fmt::format("{}/{}/node.key", request.folder, path)))

@@ -90,9 +90,8 @@ Result<void> set_in_genesis(Genesis& genesis, const std::string& setting) {
 Result<Genesis> founding_genesis(const FoundingRequest& request, const std::vector<LocalNode>& nodes) {
   const auto founders = TRY(all_founders(request, nodes));
   ChainPlan plan = request.plan;
-  plan.chain_id = nodes.front().config.chain_id;
+  plan.chain_id = TRY(chain_id_of(nodes.front().config));
   plan.groups = {{request.id, request.suite()}};
-  if (plan.web3_chain_id == 0) plan.web3_chain_id = web3_chain_id_for(plan.chain_id, request.id);
   auto genesis = TRY(planned_genesis(
       plan, 0, founders, std::chrono::system_clock::now().time_since_epoch() / std::chrono::milliseconds(1)));
   TRY(add_from_hex(genesis.config.observers, "--observer", request.observers));
@@ -257,12 +256,6 @@ Features unsupported_features(const FoundingRequest& request) {
 }
 
 }  // namespace
-
-// The id is hashed because organisations do not know all of each other's groups. It fits the 31 bits of older tools.
-std::uint64_t web3_chain_id_for(const std::string& chain_id, const std::string& group_id) {
-  constexpr std::uint64_t kFirst = 1'000'000'000;
-  return kFirst + read_be<std::uint64_t>(sha256(as_bytes(chain_id + "/" + group_id)).bytes.data()) % kFirst;
-}
 
 Result<Founders> group_key(const FoundingRequest& request, const Notify& notify) {
   auto [locks, nodes] = TRY(lock_target_nodes(request, notify));

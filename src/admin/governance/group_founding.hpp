@@ -28,8 +28,6 @@ struct FoundedGroup {
   std::string next_steps;
 };
 
-// Returns the default Ethereum chain id of a group that is added to a chain.
-std::uint64_t web3_chain_id_for(const std::string& chain_id, const std::string& group_id);
 // Returns the node ids and governor accounts that the nodes use in new groups, and creates missing keys.
 Result<Founders> group_key(const FoundingRequest& request, const Notify& notify);
 // Writes and proposes the genesis. The nodes join unless the proposal needs more votes.

@@ -5,6 +5,7 @@
 #include <algorithm>
 
 #include "admin/governance/signed_act.hpp"
+#include "admin/layout/chain_config.hpp"
 #include "admin/process/node_pair.hpp"
 #include "node/config/group_status.hpp"
 
@@ -25,7 +26,8 @@ Result<LocalGroup> find_local_group(const std::string& folder, const std::string
   if (!url)
     return fail(Code::unreachable, "no running node in {} has a native RPC port or an RPC service{}", folder,
                 id.empty() ? "" : " for group " + id);
-  LocalGroup group{.id = id.empty() ? running->config.groups.front().id : id, .chain_id = running->config.chain_id};
+  LocalGroup group{.id = id.empty() ? running->config.groups.front().id : id};
+  group.chain_id = TRY(chain_id_of(running->config));
   group.client = TRY(client::connect_native(*url, group.id));
   group.members = TRY(ask_members(*url, group.id));
   group.head = TRY(ask_status(*url, group.id)).block_number;

@@ -9,6 +9,7 @@
 #include "client/requests/test_accounts.hpp"
 #include "net/address.hpp"
 #include "node/config/memory_budget.hpp"
+#include "protocol/chain_name.hpp"
 #include "protocol/rotation.hpp"
 
 namespace hanse::admin {
@@ -104,9 +105,12 @@ Result<Genesis> planned_genesis(const ChainPlan& plan, std::size_t index, const 
   GroupConfig& config = genesis.config;
   config.chain_id = plan.chain_id;
   config.group_id = group.id;
-  config.web3_chain_id = plan.web3_chain_id + index;
+  const std::string chain =
+      plan.chain_id + (plan.is_test_chain() || founders.nodes.empty() ? "" : to_hex(founders.nodes[0]));
+  config.web3_chain_id = plan.web3_chain_id == 0 ? web3_chain_id_for(chain, group.id) : plan.web3_chain_id + index;
   config.suite = group.suite;
   config.features = Features::newest();
+  if (plan.fisco_permissions) config.features.bits &= ~(1ULL << std::to_underlying(Feature::explicit_grants));
   if (plan.native_rules) config.features.set(Feature::native_rules);
   if (plan.fisco2_rules) config.features.set(Feature::fisco2_rules);
   config.features.set(Feature::state_trie);
@@ -123,9 +127,14 @@ Result<Genesis> planned_genesis(const ChainPlan& plan, std::size_t index, const 
   return genesis;
 }
 
+Result<std::string> chain_id_of(const node::NodeConfig& config) {
+  if (config.groups.empty()) return config.chain_id;
+  return TRY(Genesis::load(config.groups.front().genesis_file)).config.chain_id;
+}
+
 node::NodeConfig planned_config(const ChainPlan& plan, const std::string& folder, std::size_t index) {
   const auto port = [&](std::uint16_t first) { return static_cast<std::uint16_t>(first + index); };
-  node::NodeConfig config{.folder = folder, .name = node_name(index), .chain_id = plan.chain_id};
+  node::NodeConfig config{.folder = folder, .name = node_name(index), .chain_id = chain_name_of(plan.chain_id)};
   for (const GroupPlan& group : plan.groups)
     config.groups.push_back({.id = group.id, .genesis_file = fmt::format("{}/groups/{}/genesis", folder, group.id)});
   config.gateway.listen_port = port(plan.p2p_port);

@@ -18,8 +18,12 @@ struct Founders {
   std::vector<Address> governors;  // none: the group is open
 };
 // Returns the genesis of group `index`. Its Ethereum chain id is the plan's plus `index`, so EIP-155 prevents replay
-// across groups. `now_ms` is the time of block 0 unless the plan sets one. Errors: bad_config.
+// across groups; a plan without one gets a derived ID. `now_ms` is the time of block 0 unless the plan sets one.
+// Errors: bad_config.
 Result<Genesis> planned_genesis(const ChainPlan& plan, std::size_t index, const Founders& founders, TimeMs now_ms);
+
+// Returns the chain ID in the genesis files of a node, whose configuration has only the chain's name.
+Result<std::string> chain_id_of(const node::NodeConfig& config);
 
 // Returns the configuration of node `index` in `folder`, for a chain whose nodes are all on this machine.
 node::NodeConfig planned_config(const ChainPlan& plan, const std::string& folder, std::size_t index);

@@ -8,7 +8,10 @@
 #include <ranges>
 
 #include "admin/layout/chain_config.hpp"
+#include "base/hex.hpp"
+#include "crypto/tokens.hpp"
 #include "node/config/paths.hpp"
+#include "protocol/chain_name.hpp"
 
 namespace hanse::admin {
 namespace {
@@ -38,9 +41,25 @@ Result<GroupPlan> parse_group(std::string_view text, Suite otherwise) {
 void number_default_ids(ChainPlan& plan) {
   if (!plan.fisco2_rules) return;
   const GroupConfig defaults;
-  if (plan.chain_id == defaults.chain_id) plan.chain_id = "1";
+  if (plan.chain_id == defaults.chain_id)
+    plan.chain_id = plan.is_test_chain() ? "1" : std::to_string(web3_chain_id_for(random_token(), ""));
   for (GroupPlan& group : plan.groups)
     if (group.id == defaults.group_id) group.id = "1";
+}
+
+void assign_chain_ids(ChainPlan& plan, std::string_view founding) {
+  const std::string digest = to_hex(sha256(as_bytes(founding))).substr(0, kChainDigestDigits);
+  if (plan.web3_chain_id == 0)
+    plan.web3_chain_id = plan.is_test_chain() ? GroupConfig().web3_chain_id : web3_chain_id_for(digest, "");
+  if (plan.chain_id == kDefaultChainName && !plan.is_test_chain()) plan.chain_id += "-" + digest;
+}
+
+void assign_random_chain_ids(ChainPlan& plan) { assign_chain_ids(plan, random_token()); }
+
+// The ID is hashed because organisations do not know all of each other's groups.
+std::uint64_t web3_chain_id_for(const std::string& chain, const std::string& group_id) {
+  constexpr std::uint64_t kFirst = 1'000'000'000;
+  return kFirst + (read_be<std::uint64_t>(sha256(as_bytes(chain + "/" + group_id)).bytes.data()) % kFirst);
 }
 
 bool has_web3(const ChainPlan& plan) {

@@ -69,7 +69,9 @@ struct ChainPlan {
   std::string chain_id = "chain0";
   std::vector<GroupPlan> groups;
   std::size_t node_count = 4;
-  std::uint64_t web3_chain_id = 20200;
+  std::uint64_t web3_chain_id = 0;  // 0: assign_chain_ids() chooses it
+  bool is_for_development = false;
+  bool fisco_permissions = false;  // Each group lacks Feature::explicit_grants.
   bool fund_test_accounts = false;
   bool governed = false;                                      // each node's organisation has a vote in the committee
   std::map<Address, U256> balances;                           // that each group begins with beside those
@@ -91,13 +93,23 @@ struct ChainPlan {
   std::optional<encryption::EncryptionPlan> encryption;  // of each node's disk
   SitePlan site;
   ConsensusPlan consensus;  // of each group
+
+  bool is_test_chain() const { return is_for_development || fund_test_accounts; }
 };
 
 // "group0" or "group1:sm" or "group1:standard"; without a suffix the suite is `otherwise`.
 Result<GroupPlan> parse_group(std::string_view text, Suite otherwise);
 
-// FISCO BCOS 2.x has numbers as IDs, so for its applications this replaces the default IDs with 1.
+// FISCO BCOS 2.x has numbers as IDs, so for its applications this replaces the default IDs with numbers.
 void number_default_ids(ChainPlan& plan);
+
+// Chooses the IDs that the plan of a new chain leaves at their defaults. A development chain, or one with test
+// accounts, gets the well-known IDs. Any other gets its own, from `founding`, which no other chain may share.
+void assign_chain_ids(ChainPlan& plan, std::string_view founding);
+void assign_random_chain_ids(ChainPlan& plan);
+
+// Derives the Ethereum chain ID of a group from a text that identifies its chain. It fits the 31 bits of older tools.
+std::uint64_t web3_chain_id_for(const std::string& chain, const std::string& group_id);
 
 bool has_web3(const ChainPlan& plan);  // an sm group has no web3 port
 

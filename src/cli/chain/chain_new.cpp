@@ -29,6 +29,7 @@ std::string_view rules_of(const ChainPlan& plan) {
 std::string as_json(const NewChainOptions& options, const ChainPlan& plan) {
   JsonWriter json;
   json.begin_object().key("folder").text(options.folder).key("chain").text(plan.chain_id);
+  json.key("web3_chain_id").number(plan.web3_chain_id);
   json.key("form").text(kFormNames.at(std::to_underlying(plan.site.form.value_or(Form::air))));
   json.key("governed").boolean(plan.governed).key("groups").begin_array();
   for (const GroupPlan& group : plan.groups) {
@@ -51,6 +52,9 @@ std::string as_json(const NewChainOptions& options, const ChainPlan& plan) {
 std::string as_text(const NewChainOptions& options, const ChainPlan& plan) {
   std::string text = fmt::format("{}: chain {} with {} node{}\n", options.folder, plan.chain_id, plan.node_count,
                                  plan.node_count == 1 ? "" : "s");
+  if (has_web3(plan))
+    text += fmt::format("  Ethereum chain ID {}{}\n", plan.web3_chain_id,
+                        plan.groups.size() > 1 ? ", plus 1 for each further group" : "");
   for (const GroupPlan& group : plan.groups)
     text += fmt::format("  group {}, suite {}, {} rules, consensus {}\n", group.id,
                         group.suite == Suite::sm ? "sm" : "standard", rules_of(plan), name_of(plan.consensus.kind));
@@ -97,6 +101,7 @@ Result<Answer> chain_new(const NewChainOptions& options) {
     if (error) return fail(Code::io, "cannot resolve {}: {}", options.folder, error.message());
   }
   admin::warn_of_doubtful_clock(print_notice);
+  assign_random_chain_ids(plan);
   TRY(write_chain(plan, options.folder));
   return Answer{as_text(options, plan), as_json(options, plan)};
 }

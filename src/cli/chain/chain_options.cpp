@@ -2,6 +2,7 @@
 // Copyright the Hanse authors
 #include "cli/chain/chain_options.hpp"
 
+#include "protocol/chain_name.hpp"
 #include "protocol/group_config.hpp"
 
 namespace hanse::cli {
@@ -17,13 +18,18 @@ void add_group_options(Command& app, GroupOptions& options, ChainPlan& plan) {
   app.add_option("--group", options.groups, "group to create, as ID, ID:standard or ID:sm; repeatable")
       ->allow_extra_args(false)
       ->capture_default_str();
-  app.add_option("--chain", plan.chain_id, "FISCO BCOS chain ID")->capture_default_str();
+  app.add_option_function(
+      "--chain", [&plan](const std::string& id) { plan.chain_id = chain_name_of(id); },
+      "FISCO BCOS chain ID (default: chain0 and a unique suffix, or just chain0 with test accounts)");
   app.add_flag("--sm", options.sm,
                "use SM2 and SM3 unless a group specifies its own suite; a new chain also gets TLCP certificates");
 }
 
 void add_rules_options(Command& app, ChainPlan& plan) {
   app.add_flag("--native", plan.native_rules, kNativeHelp);
+  app.add_flag("--fisco-permissions", plan.fisco_permissions,
+               "as in FISCO BCOS, let any account write any table or link, and let a deployer freeze or abolish its "
+               "contracts");
   app.add_flag_callback(
       "--fisco2", [&plan] { plan.fisco2_rules = plan.native_rules = true; },
       "serve applications and table contracts of FISCO BCOS 2.x; implies --native, and needs numbers as chain and "
@@ -51,8 +57,8 @@ void add_genesis_options(Command& app, ChainPlan& plan, bool& open) {
       ->default_str("trie");
   app.add_option_function("--execution", ignore, "execution rules")->one_of_ignoring_case({"v2"})->default_str("v2");
   app.add_option("--web3-chain-id", plan.web3_chain_id,
-                 "Ethereum chain ID (EIP-155) of the first group; incremented for each additional group")
-      ->capture_default_str();
+                 "Ethereum chain ID (EIP-155) of the first group; incremented for each additional group "
+                 "(default: a unique number, or 20200 with test accounts)");
   add_rules_options(app, plan);
   app.add_flag("--fund-test-accounts", plan.fund_test_accounts,
                "give 10,000 coins to each account derived from the public test mnemonic; implies --open");

@@ -172,11 +172,9 @@ void add_founding_options(Command& app, FoundingRequest& options) {
   add_list("--observer", options.observers, "node ID of an observer");
   add_list("--governor", options.governors, "additional governor account");
   add_list("--set", options.settings, "initial setting, such as tx_count_limit=2000");
-  options.plan.web3_chain_id = 0;
   add_genesis_options(app, options.plan, options.open);
   app.get_option("--web3-chain-id")
-      ->default_str("")
-      ->description("Ethereum chain ID (EIP-155; default: derived from the group ID)");
+      ->description("Ethereum chain ID (EIP-155; default: derived from the chain and group IDs)");
 }
 
 void add_group_founding(Commands& commands, Command& group) {

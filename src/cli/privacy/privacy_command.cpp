@@ -85,16 +85,12 @@ void add_ring_verbs(Scheme scheme) {
   make.add_option("FILE", options.key_file, "private key file to create")->required();
   make.add_option("--position", options.position,
                   "zero-based position in the ring; needed only by FISCO BCOS's signing tool");
-  Command& sign = scheme.verb("sign", "sign a message", "approved --key ann.key --ring ring > signature", ring_sign);
-  sign.add_option("--key", options.key_file, "private key file")->required();
   Command& verify = scheme.verb("verify", "verify a signature and identify the signer",
                                 "signature approved --ring ring", ring_verify);
   verify.add_option("FILE", options.file, "signature file, or - for standard input")->required();
-  for (Command* app : {&sign, &verify}) {
-    app->add_option(kMessage, options.message, "message to sign or verify")->required();
-    app->add_option("--ring", options.ring_file, "file containing the members' public keys, one per line")->required();
-  }
-  for (Command* app : {&make, &sign, &verify})
+  verify.add_option(kMessage, options.message, "message that was signed")->required();
+  verify.add_option("--ring", options.ring_file, "file containing the members' public keys, one per line")->required();
+  for (Command* app : {&make, &verify})
     app->add_option("--parameters", options.parameters_file,
                     "parameter file (default: the 2048-bit group from RFC 3526)");
 }
@@ -145,7 +141,7 @@ void add_crypto(Commands& commands) {
   add_paillier_verbs({commands, crypto, "paillier", "additively homomorphic encryption"});
   add_group_signature_verbs(
       {commands, crypto, "group", "group signatures, which hide the signer from everyone but the group manager"});
-  add_ring_verbs({commands, crypto, "ring", "FISCO BCOS ring signatures, which do not hide the signer"});
+  add_ring_verbs({commands, crypto, "ring", "check FISCO BCOS ring signatures, which reveal the signer"});
   add_zkp_verbs({commands, crypto, "zkp", "commitments and zero-knowledge proofs"});
   add_vrf_verbs({commands, crypto, "vrf", "verifiable random functions"});
 }

@@ -56,7 +56,6 @@ Result<Answer> group_signature_verify(const PrivacyOptions& options);
 Result<Answer> group_signature_open(const PrivacyOptions& options);
 Result<Answer> ring_parameters(const PrivacyOptions& options);
 Result<Answer> ring_new(const PrivacyOptions& options);
-Result<Answer> ring_sign(const PrivacyOptions& options);
 Result<Answer> ring_verify(const PrivacyOptions& options);
 
 // privacy_proofs.cpp

@@ -26,6 +26,14 @@ Result<Value> read_on_curve(const std::string& path, const bbs::Curve& curve,
   return read_decoded(path, [&](std::string_view text) { return decode(curve, text); });
 }
 
+// FISCO BCOS's tool signs a message of any length, but the signature is then valid for any ending.
+Result<bbs::Signature> read_group_signature(const PrivacyOptions& options, const bbs::Curve& curve) {
+  if (options.message.size() > bbs::signed_size_max(curve))
+    return fail(Code::bad_signature, "this group's signatures cover only the first {} bytes of a message",
+                bbs::signed_size_max(curve));
+  return read_on_curve(options.file, curve, bbs::decode_signature);
+}
+
 Result<SignatureGroup> read_signature_group(const std::string& folder, WithManagerKey with_manager_key) {
   const auto curve = TRY(read_decoded(folder + "/parameters", privacy::pairing::decode_curve));
   const auto public_key = TRY(read_on_curve(folder + "/public.key", curve, bbs::decode_public_key));
@@ -84,20 +92,15 @@ Result<Answer> group_signature_sign(const PrivacyOptions& options) {
 
 Result<Answer> group_signature_verify(const PrivacyOptions& options) {
   const auto read = TRY(read_signature_group(options.folder, WithManagerKey::no));
-  const auto signature = TRY(read_on_curve(options.file, read.curve, bbs::decode_signature));
+  const auto signature = TRY(read_group_signature(options, read.curve));
   TRY(bbs::verify(read.curve, read.keys.public_key, signature, options.message));
-  const std::size_t covered = std::min(options.message.size(), bbs::signed_size_max(read.curve));
-  return Answer{
-      covered == options.message.size()
-          ? "A group member signed the message."
-          : fmt::format("A group member signed only the first {} bytes of the message. The rest is not authenticated.",
-                        covered),
-      fmt::format(R"({{"holds":true,"signed_bytes":{}}})", covered)};
+  return Answer{"A group member signed the message.",
+                fmt::format(R"({{"holds":true,"signed_bytes":{}}})", options.message.size())};
 }
 
 Result<Answer> group_signature_open(const PrivacyOptions& options) {
   const auto read = TRY(read_signature_group(options.folder, WithManagerKey::yes));
-  const auto signature = TRY(read_on_curve(options.file, read.curve, bbs::decode_signature));
+  const auto signature = TRY(read_group_signature(options, read.curve));
   const auto certificate = TRY(bbs::open(read.curve, read.keys, signature, options.message));
   return single_value("certificate", bbs::hex_of(read.curve, certificate));
 }
@@ -111,15 +114,6 @@ Result<Answer> ring_new(const PrivacyOptions& options) {
   const lsag::SecretKey key{privacy::random_below(parameters.q, system_random), options.position};
   TRY(write_new_secret(options.key_file, lsag::encode(key)));
   return single_value("public_key", lsag::encode_public_key(lsag::public_key(parameters, key)));
-}
-
-Result<Answer> ring_sign(const PrivacyOptions& options) {
-  const auto parameters = TRY(read_ring_parameters(options));
-  const auto key = TRY(read_decoded(options.key_file, lsag::decode_secret_key));
-  const auto keys = TRY(read_ring_keys(options.ring_file));
-  const auto signature = TRY(lsag::sign(parameters, keys, key, options.message, system_random));
-  fmt::print(stderr, "warning: this ring signature does not hide the signer; use a group signature for anonymity\n");
-  return single_value("signature", lsag::encode(signature));
 }
 
 Result<Answer> ring_verify(const PrivacyOptions& options) {

@@ -31,7 +31,7 @@ Draft begin_draft(const Round& round, const Payment& payment, const Call& call, 
     if (!draft.has_id && !payment.id.empty()) tx.access_list = {{Address::of(BytesView(key).first(Address::kSize))}};
     return draft;
   }
-  tx.type = 1;
+  tx.type = 2;
   tx.chain_text = round.network.chain_text;
   tx.group_text = round.network.group_text;
   tx.block_limit = round.status.head + (payment.limits ? payment.limits->lifetime : kLifetime);

@@ -88,6 +88,7 @@ constexpr BuiltInFunction kBuiltInFunctions[] = {
     {0x100e, "link", "(string,string,string)", "(int256)"},
     {0x100e, "readlink", "(string)", "(address)", true},
     {0x100e, "touch", "(string,string)", "(int32)"},
+    {0x100e, "setWriter", "(string,address,bool)", "()"},
     {0x100e, "initBfs", "()", "(int32)"},
     {0x100e, "fixBfs", "(uint256)", "(int32)"},
     {0x100e, "rebuildBfs", "(uint256,uint256)", "(int32)"},

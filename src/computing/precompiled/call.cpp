@@ -103,7 +103,7 @@ Result<bool> Call::create(const Address& address, std::string_view code) {
   if (journal_.error()) return std::unexpected(*journal_.error());
   if (move != state::TransferResult::done) return false;
   journal_.set_code(address, as_bytes(code), vm::analyse_code(as_bytes(code)));
-  if (is_governed(config)) record_contract(journal_, address, origin);
+  if (is_governed(config)) record_contract(config.features, journal_, address, origin);
   return true;
 }
 

@@ -13,6 +13,7 @@
 #include "computing/precompiled/privacy/privacy_contracts.hpp"
 #include "computing/precompiled/tables/table_rows.hpp"
 #include "protocol/rotation.hpp"
+#include "protocol/status.hpp"
 
 namespace hanse::precompiled {
 namespace {
@@ -103,6 +104,13 @@ vm::Answer run(const BuiltIn& contract, const vm::Callee& callee, vm::Evm& evm, 
   return {vm::Answered::ok, gas_used, std::move(call.results), std::move(call.remark)};
 }
 
+// A Stylus constructor is an ordinary function. If the deployment skipped it, its first caller would own the contract.
+bool calls_stylus_constructor(const GroupConfig& config, const vm::Callee& frame) {
+  constexpr std::uint32_t kStylusConstructor = 0x5585258d;
+  return frame.input.size() >= kSelector && read_be<std::uint32_t>(frame.input.data()) == kStylusConstructor &&
+         config.features.has(Feature::explicit_grants);
+}
+
 }  // namespace
 
 vm::Contracts contracts(const GroupConfig& config) {
@@ -119,12 +127,15 @@ vm::Contracts contracts(const GroupConfig& config) {
   if (is_governed(config)) {
     // A governor could otherwise choose the working sealers by freezing the accounts of their node keys.
     contracts.permits = [&config](const vm::Callee& frame, bool creates, vm::Evm& evm) {
+      if (!creates && calls_stylus_constructor(config, frame))
+        return vm::Permission{.refusal = number_of(TransactionStatus::permission_denied),
+                              .output = error_output(config.suite, "a constructor runs only during deployment")};
       const bool claims_seat =
           config.rotation && frame.to == kWorkingSealerManager && frame.from == entrant_account(config);
       return claims_seat ? vm::Permission{} : permission_of(frame, creates, evm);
     };
-    contracts.created = [](const Address& contract, vm::Evm& evm) {
-      record_contract(evm.journal(), contract, evm.origin());
+    contracts.created = [features = config.features](const Address& contract, vm::Evm& evm) {
+      record_contract(features, evm.journal(), contract, evm.origin());
     };
     if (config.features.has(Feature::execution_v2))
       contracts.may_delegate = [](const Address& authority, vm::Evm& evm) {

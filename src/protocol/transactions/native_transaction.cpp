@@ -9,6 +9,7 @@
 #include "protocol/contract_path.hpp"
 #include "protocol/system_contracts.hpp"
 #include "protocol/transactions/path_transaction.hpp"
+#include "protocol/transactions/replay_protection.hpp"
 
 namespace hanse {
 namespace {
@@ -213,6 +214,8 @@ Bytes sign_native_transaction(const KeyPair& key, const Transaction& tx, std::st
     wire.data.gas_limit = static_cast<std::int64_t>(tx.gas_limit);
     wire.data.max_priority_fee = tip;
   }
+  const std::string sizes = tx.type == 2 ? field_sizes_of(wire.data) : std::string();
+  wire.data.extension = as_bytes(sizes);
   const Hash hash = native_transaction_hash(key.suite, wire.data);
   const Bytes signature = sign(key, hash);
   wire.data_hash = hash;
@@ -222,6 +225,7 @@ Bytes sign_native_transaction(const KeyPair& key, const Transaction& tx, std::st
 
 Result<void> check_is_uncut(const Transaction& tx) {
   if (tx.kind != TransactionKind::native) return {};
+  TRY(check_field_sizes(tx));
   if (!std::ranges::all_of(tx.nonce_text, is_printable) &&
       (holds_recipient(tx.nonce_text) || holds_digits(tx.nonce_text)))
     return fail(Code::malformed, "ambiguous nonce: it contains both an address and binary data");

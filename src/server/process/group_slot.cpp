@@ -14,6 +14,7 @@
 #include "node/stores/encrypted_node.hpp"
 #include "node/stores/recovery/backup.hpp"
 #include "node/stores/store_identity.hpp"
+#include "protocol/chain_name.hpp"
 #include "server/process/allocator.hpp"
 #include "server/process/genesis_check.hpp"
 #include "server/process/tikv_monitor.hpp"
@@ -28,7 +29,7 @@ Result<Genesis> read_genesis(const NodeConfig& config, const GroupFolder& group)
   if (genesis.config.group_id != group.id)
     return fail(Code::bad_config, "{} is the genesis of group {}, but config.ini lists it as {}", group.genesis_file,
                 genesis.config.group_id, group.id);
-  if (genesis.config.chain_id != config.chain_id)
+  if (chain_name_of(genesis.config.chain_id) != config.chain_id)
     return fail(Code::bad_config, "{} belongs to chain {}, but config.ini specifies {}", group.genesis_file,
                 genesis.config.chain_id, config.chain_id);
   return genesis;

@@ -81,7 +81,7 @@ function noteEnded(chain) {
 
 // For Chain.make(): the features that a stored group lacks if it has execution rules v1, or no state tries either.
 export const kSinceExecutionV2 = ['execution_v2', 'messages_v2', 'wasm', 'tx_identity_v2', 'confidential_payments', 'timed_governance',
-  'payment_ids'];
+  'payment_ids', 'explicit_grants', 'no_ring_signatures'];
 export const kSinceStateTries = ['state_trie', 'ethereum_header', 'privacy_contracts', ...kSinceExecutionV2];
 
 export class Chain {
@@ -93,10 +93,11 @@ export class Chain {
   startedServers;
 
   // `room`: for so many nodes that join later, whose ports follow. Without `funded` nobody has coins, and a committee governs.
+  // Its Ethereum chain ID is 20200, unless it `hasOwnIds`.
   // With `--form pro` every program that makes a chain gives each node two RPC services and two gateways, with `--form max`
   // also two executors, a standby and TiKV; `--consensus` is its kind. With `--tlcp` its nodes have SM2 certificates and dial with TLCP.
   static async make({ nodes = 4, room = 0, funded = true, args = [], program = hanse, form = option('form', 'air'), consensus = option('consensus', 'pbft'),
-    withoutFeatures = [] } = {}) {
+    withoutFeatures = [], hasOwnIds = false } = {}) {
     const chain = new Chain();
     chain.program = program;
     chain.form = form;
@@ -108,6 +109,7 @@ export class Chain {
       const keepSuite = (arg, i) => (args[i - 1] === '--group' && !arg.includes(':') ? `${arg}:standard` : arg);
       args = ['--sm', ...(args.includes('--group') ? args.map(keepSuite) : [...args, '--group', 'group0:standard'])];
     }
+    if (!funded && !hasOwnIds) args = [...args, '--web3-chain-id', '20200'];
     if (consensus !== 'pbft') args = [...args, '--consensus', consensus];
     if (form !== 'air') args = [...args, '--form', form, '--site-port', String(await freePorts(28500, (form === 'max' ? 20 : 10) * (nodes + room)))];
     if (form === 'max') args = [...args, ...Object.entries(await chain.servers()).flatMap(([name, { address }]) => [`--${name}`, address])];

@@ -3,7 +3,7 @@
 // Key material that is not part of a chain: mnemonics, shares, references to keys in a device, and privacy keys.
 import assert from 'node:assert/strict';
 import { execFileSync } from 'node:child_process';
-import { mkdirSync, mkdtempSync } from 'node:fs';
+import { existsSync, mkdirSync, mkdtempSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { json, kWorkspace, read, run, write } from './workspace.mjs';
@@ -64,23 +64,20 @@ export const privacyKeys = {
     run('crypto group new jury --bits 520');
     run('crypto group join jury ann.key');
     write('group.signature', run('crypto group sign jury approved --key ann.key'));
-    write('ring', run('crypto ring new r0.key') + run('crypto ring new r1.key --position 1'));
-    write('ring.signature', run('crypto ring sign approved --key r1.key --ring ring'));
     for (const value of ['6', '7', '13']) run(`crypto zkp commit ${value}.opening`, { input: value });
     write('sum.proof', run('crypto zkp prove sum 6.opening 7.opening 13.opening'));
     write('draw.public', run('crypto vrf new draw.key').trim());
   },
   read: () => ({
     groupSigner: json('crypto group open jury group.signature approved'),
-    ringSigner: json('crypto ring verify ring.signature approved --ring ring'),
+    ...(existsSync('ring.signature') && { ringSigner: json('crypto ring verify ring.signature approved --ring ring') }),
     sum: json('crypto zkp verify sum sum.proof'),
     draw: json(`crypto vrf verify round-7 ${read('draw.public')} ${run('crypto vrf prove round-7 --key draw.key').trim()}`),
   }),
-  resume({ groupSigner, ringSigner }) {
+  resume({ groupSigner }) {
     write('5.hex', run('crypto paillier encrypt --key chair/public.pem', { input: '5' }));
     assert.equal(run('crypto paillier decrypt - --key chair/secret.pem', { input: run('crypto paillier add 87.hex 5.hex') }).trim(), '92');
     assert.deepEqual(json('crypto group open jury - rejected', { input: run('crypto group sign jury rejected --key ann.key') }), groupSigner);
-    assert.deepEqual(json('crypto ring verify - rejected --ring ring', { input: run('crypto ring sign rejected --key r1.key --ring ring') }), ringSigner);
     const proof = run('crypto zkp prove sum 6.opening 7.opening 13.opening');
     run('crypto zkp verify sum -', { input: proof });
     const commitmentsOf = lines => lines.split('\n').slice(0, 3);

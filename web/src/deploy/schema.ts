@@ -76,8 +76,9 @@ export const SECTION_KINDS: SectionKind[] = [
     ],
     more: [
       { key: 'invitation', label: ['Invitation file', '邀请文件'] },
-      { key: 'web3_chain_id', label: ['Ethereum chain ID', '以太坊链 ID'], hint: '20200' },
+      { key: 'web3_chain_id', label: ['Ethereum chain ID', '以太坊链 ID'] },
       { key: 'native_rules', label: ['FISCO BCOS semantics', 'FISCO BCOS 语义'], choices: ['no', 'yes'] },
+      { key: 'fisco_permissions', label: ['FISCO BCOS permissions', 'FISCO BCOS 权限'], choices: ['no', 'yes'] },
       { key: 'fund_test_accounts', label: ['Fund test accounts', '为测试账户注资'], choices: ['no', 'yes'] },
     ],
   },

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// Signs FISCO BCOS transactions of version 1 (docs/internals/wire.md). Only native transactions can name a path.
+// Signs FISCO BCOS transactions of version 2 (docs/internals/wire.md). Only native transactions can name a path.
 import { keccak256, SigningKey } from 'ethers/crypto';
 import { concat, dataLength, toBeHex, toUtf8Bytes, type BytesLike } from 'ethers/utils';
 
@@ -36,10 +36,12 @@ const bytesField = (tag: number, bytes: BytesLike): string =>
 /** Returns the encoded transaction, signed with a secp256k1 key. */
 export function signNative(secret: string, tx: NativeTransaction): string {
   const [chain, group, nonce, to, abi] = [tx.chain, tx.group, tx.nonce, tx.to, tx.abi].map(text => toUtf8Bytes(text));
-  const version = toBeHex(1, 4),
+  const version = toBeHex(2, 4),
     blockLimit = toBeHex(tx.blockLimit, 8),
     gas = toBeHex(tx.gas, 8);
-  const hash = keccak256(concat([version, chain, group, blockLimit, nonce, to, tx.input, abi, gas]));
+  // The extension fixes where each field ends. The last four fields are amounts, which are empty here.
+  const lengths = toUtf8Bytes(`${[nonce, to, tx.input, abi].map(dataLength).join()},0,0,0,0:lengths`);
+  const hash = keccak256(concat([version, chain, group, blockLimit, nonce, to, tx.input, abi, gas, lengths]));
   const { r, s, yParity } = new SigningKey(secret).sign(hash);
   const data = [
     field(1, INT32, version),
@@ -51,6 +53,7 @@ export function signNative(secret: string, tx: NativeTransaction): string {
     bytesField(7, tx.input),
     textField(8, abi),
     field(11, INT64, gas),
+    bytesField(14, lengths),
   ];
   return concat([
     field(1, STRUCT, ...data, field(0, STRUCT_END)),

@@ -6,7 +6,6 @@ import { RouterLink } from 'vue-router';
 import { link, may, status } from '../api/node';
 import { account } from '../keys/accounts';
 import AuctionPanel from '../privacy/AuctionPanel.vue';
-import EvaluationPanel from '../privacy/EvaluationPanel.vue';
 import { t } from '../text/language';
 
 const hasContracts = computed(() =>
@@ -26,7 +25,7 @@ const hasContracts = computed(() =>
   <p v-else-if="status?.is_sm" class="note">
     {{
       t(
-        'These examples use the browser compiler, which does not support SM groups. The privacy contracts themselves work in this group.',
+        'This example uses the browser compiler, which does not support SM groups. The privacy contracts themselves work in this group.',
         '示例在浏览器中编译，不支持国密群组。隐私合约本身在该群组中可正常使用。',
       )
     }}
@@ -41,14 +40,11 @@ const hasContracts = computed(() =>
     <p class="note">
       {{
         t(
-          'Both examples deploy a contract and send real transactions from the selected account. Their secrets stay in this tab and are lost when you close or reload it.',
-          '两个示例都会部署合约，并用所选账户发送真实交易。私密数据仅保存在当前标签页中，关闭或刷新后即丢失。',
+          'The example deploys a contract and sends real transactions from the selected account. Its secrets stay in this tab and are lost when you close or reload it.',
+          '该示例会部署合约，并用所选账户发送真实交易。私密数据仅保存在当前标签页中，关闭或刷新后即丢失。',
         )
       }}
     </p>
-    <div class="columns">
-      <AuctionPanel />
-      <EvaluationPanel />
-    </div>
+    <AuctionPanel />
   </template>
 </template>

@@ -10,7 +10,6 @@ import { account } from '../keys/accounts';
 import { decided, submit } from '../keys/send';
 import { t } from '../text/language';
 import { compile } from '../workbench/compiler';
-import type { PaillierKey } from './paillier';
 
 export interface Opening {
   amount: bigint;
@@ -19,7 +18,6 @@ export interface Opening {
 }
 /** `openings` are by commitment. */
 export const auctions = reactive(new Map<string, { address: string; openings: Map<string, Opening> }>());
-export const evaluations = reactive(new Map<string, { address: string; key: PaillierKey }>());
 
 async function run(to: string | undefined, data: string): Promise<Transaction> {
   const found = await decided(await submit(account.value!, { to, data, command: '' }));

@@ -21,12 +21,17 @@ contract BfsMock is IBfs, FileTree {
     int32 private constant BAD_PATH = -53005;
     int32 private constant BAD_TYPE = -53006;
 
+    mapping(string path => address) private _owners;
+    mapping(string path => mapping(address writer => bool)) private _writers;
+
     /// @notice Links a new table. Only TableManagerMock may call this; the node has no such function.
     /// @param path The table's canonical path.
     /// @param table The table's address.
+    /// @param owner The table's creator.
     /// @return False if a parent is not a directory.
-    function addTable(string memory path, address table) external returns (bool) {
+    function addTable(string memory path, address table, address owner) external returns (bool) {
         MockText.check(msg.sender == address(BuiltIn.TABLE_MANAGER), MockText.NO_FUNCTION);
+        _owners[path] = owner;
         return _put(path, File(LINK, true, table, ""));
     }
 
@@ -35,6 +40,23 @@ contract BfsMock is IBfs, FileTree {
     /// @return True if a file of any type has this path.
     function exists(string memory path) external view returns (bool) {
         return _exists(path);
+    }
+
+    /// @notice Reverts unless an account may change a table or link; the node has no such function.
+    /// @param path A canonical path.
+    /// @param writer The account.
+    function checkWriter(string memory path, address writer) public view {
+        address owner = _owners[path];
+        if (writer == owner || _writers[path][writer] || _writers[path][address(0)]) return;
+        string memory rule = ", which has not allowed the caller to change it with BFS.setWriter";
+        MockText.check(false, string.concat(path, " belongs to 0x", MockText.toHex(owner), rule));
+    }
+
+    /// @inheritdoc IBfs
+    function setWriter(string memory path, address writer, bool allowed) external {
+        path = path.canonicalPath();
+        MockText.check(msg.sender == _owners[path], "only the creator of a table or link can set its writers");
+        _writers[path][writer] = allowed;
     }
 
     /// @inheritdoc IBfs
@@ -115,6 +137,7 @@ contract BfsMock is IBfs, FileTree {
     function _create(string memory path, File memory file) private returns (int32) {
         if (!path.startsWith("/apps/") && !path.startsWith("/tables/") && !path.startsWith("/usr/")) return BAD_PATH;
         if (_exists(path)) return _get(path).fileType.equals(file.fileType) ? int32(0) : PATH_TAKEN;
+        if (file.fileType.equals(LINK)) _owners[path] = msg.sender;
         return _put(path, file) ? int32(0) : NOT_CREATED;
     }
 
@@ -124,6 +147,8 @@ contract BfsMock is IBfs, FileTree {
         (bool valid, address account) = target.tryParseAddress();
         if (!valid) return BAD_TARGET;
         if (_exists(path) && !_get(path).fileType.equals(LINK)) return PATH_TAKEN;
+        if (_exists(path)) checkWriter(path, msg.sender);
+        else _owners[path] = msg.sender;
         return _put(path, File(LINK, true, account, contractAbi)) ? int32(0) : NOT_CREATED;
     }
 

@@ -13,7 +13,7 @@ contract KVTableMock is IKVTable, TableBase {
 
     /// @inheritdoc IKVTable
     function set(string calldata key, string calldata value) external returns (int32) {
-        _checkIsTable();
+        _checkWriter();
         MockText.checkKey(key);
         _exists[key] = true;
         _values[key] = value;

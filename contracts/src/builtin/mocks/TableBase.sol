@@ -5,6 +5,7 @@ pragma solidity ^0.8.27;
 import {Clones} from "@openzeppelin/contracts/proxy/Clones.sol";
 import {BuiltIn} from "../BuiltIn.sol";
 import {TableInfo} from "../tables/TableTypes.sol";
+import {BfsMock} from "./BfsMock.sol";
 import {MockText} from "./MockText.sol";
 
 /// @notice The base of both table mocks. Each table is a clone whose immutable argument is its path, so creating a
@@ -18,6 +19,11 @@ abstract contract TableBase {
     function _checkIsTable() internal view {
         bool isShared = address(this) == address(BuiltIn.TABLE_CODE) || address(this) == address(BuiltIn.KV_TABLE_CODE);
         MockText.check(!isShared, MockText.NO_TABLE);
+    }
+
+    function _checkWriter() internal view {
+        _checkIsTable();
+        BfsMock(address(BuiltIn.BFS)).checkWriter(string(Clones.fetchCloneArgs(address(this))), msg.sender);
     }
 
     function _schema() internal view returns (TableInfo memory) {

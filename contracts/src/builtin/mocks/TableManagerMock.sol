@@ -46,6 +46,7 @@ contract TableManagerMock is ITableManager {
         _trimColumns(columns);
         string memory path = _toPath(name);
         if (_implementations[path] != address(BuiltIn.TABLE_CODE)) return NO_SUCH_TABLE;
+        BfsMock(address(BuiltIn.BFS)).checkWriter(path, msg.sender);
         TableInfo storage info = _schemas[path];
         for (uint256 i = 0; i < columns.length; ++i) {
             if (columns[i].equals(info.keyColumn) || columns[i].indexIn(columns) < i) return DUPLICATE_COLUMN;
@@ -86,7 +87,7 @@ contract TableManagerMock is ITableManager {
         _schemas[path] = info;
         _implementations[path] = implementation;
         address table = Clones.cloneWithImmutableArgs(implementation, bytes(path));
-        MockText.check(bfs.addTable(path, table), "Create table error.");
+        MockText.check(bfs.addTable(path, table, msg.sender), "Create table error.");
         return 0;
     }
 

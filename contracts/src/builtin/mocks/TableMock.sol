@@ -25,6 +25,7 @@ contract TableMock is ITable, TableBase {
 
     /// @inheritdoc ITable
     function insert(Entry memory entry) external returns (int32) {
+        _checkWriter();
         TableInfo memory schema = _schema();
         string memory sortKey = schema.sortKey(entry.key);
         MockText.check(entry.fields.length == schema.valueColumns.length, "Table insert entry fields number mismatch");
@@ -40,6 +41,7 @@ contract TableMock is ITable, TableBase {
 
     /// @inheritdoc ITable
     function update(string memory key, UpdateField[] memory changes) external returns (int32) {
+        _checkWriter();
         TableInfo memory schema = _schema();
         string memory sortKey = schema.sortKey(key);
         schema.checkChanges(changes);
@@ -53,6 +55,7 @@ contract TableMock is ITable, TableBase {
         public
         returns (int32)
     {
+        _checkWriter();
         TableInfo memory schema = _schema();
         Entry[] memory rows = select(conditions, limit);
         schema.checkChanges(changes);
@@ -72,6 +75,7 @@ contract TableMock is ITable, TableBase {
 
     /// @inheritdoc ITable
     function remove(string memory key) external returns (int32) {
+        _checkWriter();
         string memory sortKey = _schema().sortKey(key);
         if (!_exists(sortKey)) return NOTHING_TO_REMOVE;
         _erase(sortKey);
@@ -80,6 +84,7 @@ contract TableMock is ITable, TableBase {
 
     /// @inheritdoc ITable
     function remove(Condition[] memory conditions, Limit memory limit) public returns (int32) {
+        _checkWriter();
         TableInfo memory schema = _schema();
         Entry[] memory rows = select(conditions, limit);
         for (uint256 i = 0; i < rows.length; ++i) {

@@ -10,7 +10,7 @@ struct BfsInfo {
     string[] ext;
 }
 
-/// @notice BFS, a tree of directories and links to contracts. Any account can replace any link under /apps.
+/// @notice BFS, a tree of directories and links to contracts. Each table and link belongs to its creator.
 interface IBfs {
     /// @notice Creates a directory and its parents under /apps, /tables or /usr.
     /// @param path An absolute path of up to 128 bytes and 6 levels.
@@ -41,6 +41,12 @@ interface IBfs {
     function link(string calldata path, string calldata target, string calldata contractAbi)
         external
         returns (int256 code);
+
+    /// @notice Grants or revokes the right to change a table or link. Reverts unless the caller created it.
+    /// @param path The absolute path, such as "/tables/prices".
+    /// @param writer An account or contract, or zero for everyone.
+    /// @param allowed Whether it may write.
+    function setWriter(string calldata path, address writer, bool allowed) external;
 
     /// @notice Does nothing; exists for FISCO BCOS clients.
     /// @return code Always 0.

@@ -21,6 +21,7 @@
 #include "base/lower_case.hpp"
 #include "base/text_encoding.hpp"
 #include "net/address.hpp"
+#include "protocol/chain_name.hpp"
 
 namespace hanse::deploy {
 namespace {
@@ -172,12 +173,13 @@ ConsensusKind read_consensus(Section& section) {
 
 void read_chain(Section section, Deployment& deployment) {
   admin::ChainPlan& chain = deployment.chain;
-  chain.chain_id = section.text("id", chain.chain_id);
+  chain.chain_id = chain_name_of(section.text("id", chain.chain_id));
   if (!is_plain_name(chain.chain_id)) section.reject("id", "must have 1 to 32 letters, digits, dashes and underscores");
   read_groups(section, chain);
   chain.consensus.kind = read_consensus(section);
   section.choice("execution", {"v2"});
   chain.native_rules = section.flag("native_rules", false);
+  chain.fisco_permissions = section.flag("fisco_permissions", false);
   chain.fund_test_accounts = section.flag("fund_test_accounts", false);
   chain.web3_chain_id = section.number("web3_chain_id", chain.web3_chain_id, 1, 1ULL << 52);
   chain.governed = true;

@@ -5,6 +5,7 @@
 #include <nlohmann/json.hpp>
 
 #include "client/requests/rpc_transport.hpp"
+#include "protocol/chain_name.hpp"
 
 namespace hanse::deploy {
 namespace {
@@ -44,7 +45,7 @@ Result<std::unique_ptr<client::GroupClient>> connect_through_agents(const Fleet&
   const auto call = [&, witness](std::string_view method, const std::string& params) -> Result<std::string> {
     if (method == "call" && witness != nullptr) return confirmed_read(fleet, node, *witness, params);
     auto result = TRY(call_on(fleet, node, method, params));
-    if (method == "getGroupInfo" && member_text(result, "chainID") != deployment.chain.chain_id)
+    if (method == "getGroupInfo" && chain_name_of(member_text(result, "chainID")) != deployment.chain.chain_id)
       return fail(Code::wrong_chain_id, "{} does not run the chain {}", node.name, deployment.chain.chain_id);
     return result;
   };

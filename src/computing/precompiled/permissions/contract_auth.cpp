@@ -125,6 +125,8 @@ Result<void> set_contract_status(Call& call) {
     const auto status = static_cast<AccountStatus>(argument.limbs[0]);
     if (permissions.status == AccountStatus::abolished && status != AccountStatus::abolished)
       return fail(Code::refused, "Contract already abolish, should not set any status.");
+    if (status == AccountStatus::abolished && call.config.features.has(Feature::explicit_grants))
+      return fail(Code::refused, "an administrator cannot abolish a contract in this group; freeze it instead");
     permissions.status = status;
     return store(call, contract, permissions);
   });

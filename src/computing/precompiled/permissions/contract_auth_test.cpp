@@ -24,6 +24,7 @@ U256 method(std::uint8_t first) { return U256::from_be(BytesView(Hash{{first, 2,
 struct ContractAuth : ContractFixture {
   ContractAuth() {
     config.features.set(Feature::governance);
+    config.features.bits &= ~(1ULL << std::to_underlying(Feature::explicit_grants));
     contracts = precompiled::contracts(config);
     begin();
     deploy(kAdmin, kContract);
@@ -89,6 +90,24 @@ struct ContractAuth : ContractFixture {
 };
 
 constexpr std::int32_t kDenied = number_of(TransactionStatus::permission_denied);
+
+TEST_P(ContractAuth, WithExplicitGrantsADeployerHasNoPower) {
+  config.features.set(Feature::explicit_grants);
+  contracts = precompiled::contracts(config);
+  begin();
+  const Address contract = vm::address(0x98);
+  constexpr std::string_view kSetStatus = "setContractStatus(address,uint8)";
+  deploy(kAdmin, contract);
+  EXPECT_EQ(admin_of(contract), kNobody);
+  EXPECT_EQ(code(kContractAuth, "contractAvailable(address)", {word(contract)}), 1);
+  EXPECT_EQ(code_as(kAdmin, kSetStatus, {word(contract), U256(1)}), kNotAuthorised);
+  EXPECT_EQ(code_as(kAdmin, kSetRule, {word(contract), method(1), U256(1)}), kNotAuthorised);
+  EXPECT_EQ(send(kUser, contract, {0x55, 0x85, 0x25, 0x8d}).refusal, kDenied) << "a Stylus constructor";
+
+  EXPECT_EQ(decide([&](Call& call) { return set_admin(call, contract, kUser); }), 0);
+  EXPECT_EQ(code_as(kUser, kSetStatus, {word(contract), U256(1)}), 0);
+  EXPECT_TRUE(refusal_as(kUser, kSetStatus, {word(contract), U256(2)}).contains("cannot abolish"));
+}
 
 TEST_P(ContractAuth, WhoeverSignsACreationAdministersTheContract) {
   EXPECT_EQ(admin_of(kContract), kAdmin);

@@ -104,7 +104,8 @@ vm::Permission permission_of(const vm::Callee& frame, bool creates, vm::Evm& evm
   return Gate(frame, evm).answer(creates);
 }
 
-void record_contract(state::Journal& journal, const Address& contract, const Address& admin) {
+void record_contract(Features features, state::Journal& journal, const Address& contract, const Address& deployer) {
+  const Address admin = features.has(Feature::explicit_grants) ? Address() : deployer;
   std::ignore = journal.set_row(kPermissionTable, contract,
                                 tars::encode(Permissions{.admin = admin}));  // a fault stays in the journal
   journal.set_restricted(contract, false);

@@ -6,13 +6,15 @@
 #pragma once
 
 #include "computing/vm/evm.hpp"
+#include "protocol/features.hpp"
 
 namespace hanse::precompiled {
 
 vm::Permission permission_of(const vm::Callee& frame, bool creates, vm::Evm& evm);
 
-// Records a new contract's administrator, which is the signer of the creating transaction.
-void record_contract(state::Journal& journal, const Address& contract, const Address& admin);
+// Records a new contract. With Feature::explicit_grants, its administrator is the zero address, which nobody controls.
+// Otherwise it is `deployer`, the signer of the creating transaction.
+void record_contract(Features features, state::Journal& journal, const Address& contract, const Address& deployer);
 
 // Encodes revert data as Error(string), with the suite's selector.
 Bytes error_output(Suite suite, std::string_view why);

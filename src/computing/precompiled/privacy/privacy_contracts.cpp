@@ -68,6 +68,8 @@ Result<void> verify_group_signature(Call& call) {
   const auto key = group::decode_public_key(*curve, key_text);
   const auto signature = group::decode_signature(*curve, signature_text);
   if (!key || !signature) return answer_with_flag(call, kGroupSignatureFailed);
+  if (call.config.features.has(Feature::no_ring_signatures) && message.size() > group::signed_size_max(*curve))
+    return answer_with_flag(call, kGroupSignatureFailed);
   TRY(call.charge(gas::of_group_signature(*curve)));
   return answer_with_flag(call, group::verify(*curve, *key, *signature, message) ? 0 : kGroupSignatureFailed);
 }
@@ -75,6 +77,8 @@ Result<void> verify_group_signature(Call& call) {
 // (signature, message, parameters)
 Result<void> verify_ring_signature(Call& call) {
   namespace ring = privacy::ring;
+  if (call.config.features.has(Feature::no_ring_signatures))
+    return fail(Code::not_supported, "ring signatures are disabled, because they reveal the signer; use GroupSig");
   const auto signature_text = next_text(call), message = next_text(call), parameters_text = next_text(call);
   TRY(call.charge(gas::of_decoding(signature_text.size() + parameters_text.size())));
   const auto parameters = ring::decode_parameters(parameters_text);

@@ -17,6 +17,7 @@ constexpr std::string_view kGroupSigVerify = "groupSigVerify(string,string,strin
 struct PrivacyContracts : ContractFixture {
   static Bytes with_flag(std::int64_t code) { return abi::encode({abi::signed_number(code), U256(code == 0)}); }
   // The arguments of the first kept case of a kind whose arguments are bytes.
+  PrivacyContracts() { config.features.bits &= ~(1ULL << std::to_underlying(Feature::no_ring_signatures)); }
   static std::vector<std::string> binary_case(std::string_view kind) {
     std::vector<std::string> arguments = privacy::kept_cases(kind).front().arguments;
     for (std::string& argument : arguments) argument = std::string(as_text(from_hex(argument).value()));
@@ -24,6 +25,31 @@ struct PrivacyContracts : ContractFixture {
   }
 };
 INSTANTIATE_TEST_SUITE_P(PrivacySuites, PrivacyContracts, testing::Values(Suite::standard, Suite::sm));
+
+TEST_P(PrivacyContracts, ANewGroupVerifiesNoRingSignature) {
+  config.features = Features::newest();
+  const auto ring = privacy::kept_cases("ring").front().arguments;
+  EXPECT_TRUE(refusal(kRingSigAt, kRingSigVerify, {ring[0], ring[1], ring[2]}).contains("reveal the signer"));
+}
+
+TEST_P(PrivacyContracts, ANewGroupRejectsAMessageThatAGroupSignatureCannotCover) {
+  std::size_t long_count = 0;
+  for (const auto& one : privacy::kept_cases("group")) {
+    const auto verify = [&](const std::vector<std::string>& group) {
+      return output(kGroupSigAt, kGroupSigVerify, {group[0], group[1], group[2], group[3]});
+    };
+    config.features.bits &= ~(1ULL << std::to_underlying(Feature::no_ring_signatures));
+    if (verify(one.arguments) != with_flag(0)) continue;
+    std::vector<std::string> extended = one.arguments;
+    extended[1] += "!";
+    const bool is_long = verify(extended) == with_flag(0);
+    long_count += is_long ? 1 : 0;
+    config.features = Features::newest();
+    EXPECT_EQ(verify(one.arguments), with_flag(is_long ? -51700 : 0));
+    EXPECT_EQ(verify(extended), with_flag(-51700));
+  }
+  EXPECT_GT(long_count, 0U);
+}
 
 TEST_P(PrivacyContracts, AnswerWithTheOriginalsCodes) {
   const auto group = privacy::kept_cases("group").front().arguments,

@@ -52,10 +52,10 @@ Result<void> add_call_target(Call& call, std::string_view path, const File& file
   return call.set_row(kLinkAbiTable, as_bytes(path), to_bytes(file.abi));
 }
 
-Result<void> update_call_target(Call& call, std::string_view path, const File& file) {
+Result<void> update_call_target(Call& call, std::string_view path, const File& file, bool is_granted) {
   if (!call.config.features.has(Feature::wasm)) return {};
   const auto row = TRY(call.row(kTargetTable, as_bytes(path)));
-  if (!row || !equal(BytesView(*row).last(Address::kSize), call.callee.from)) return {};
+  if (!row || (!is_granted && !equal(BytesView(*row).last(Address::kSize), call.callee.from))) return {};
   // The journal keeps the old ABI for a revert, so reading it must be paid for.
   const std::string old_abi = TRY(call_target_abi(call, path));
   if (!old_abi.empty() && file.abi.empty()) TRY(call.set_row(kLinkAbiTable, as_bytes(path), std::nullopt));

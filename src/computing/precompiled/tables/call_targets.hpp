@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// What a call to a BFS path reaches, with Feature::wasm. Anyone can replace a link's file, as in FISCO BCOS, so calls
-// use separate rows that only the link's creator can change. All paths are canonical.
+// What a call to a BFS path reaches, with Feature::wasm. Anyone can replace the file of a link without an owner, so
+// calls use separate rows that only the link's creator can change. All paths are canonical.
 #pragma once
 
 #include "computing/precompiled/tables/files.hpp"
@@ -16,8 +16,8 @@ Result<std::string> call_target_abi(Call& call, std::string_view path);
 
 // Records a new contract or link, with the caller as its creator.
 Result<void> add_call_target(Call& call, std::string_view path, const File& file);
-// Does nothing unless the caller is the link's recorded creator.
-Result<void> update_call_target(Call& call, std::string_view path, const File& file);
+// Does nothing unless the caller is the link's recorded creator, or `is_granted` by its owner.
+Result<void> update_call_target(Call& call, std::string_view path, const File& file, bool is_granted);
 
 // Liquid's clients name a contract by a path, which need not be canonical. Returns its address in hex, or else
 // `target`.

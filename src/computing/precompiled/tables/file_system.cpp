@@ -3,6 +3,7 @@
 // BFS as a contract: clients list folders, make them, and give contracts names that can be read.
 #include "base/hex.hpp"
 #include "computing/precompiled/tables/call_targets.hpp"
+#include "computing/precompiled/tables/path_owners.hpp"
 
 namespace hanse::precompiled {
 namespace {
@@ -80,6 +81,7 @@ Result<FileRefusal> make(Call& call, std::string_view text, const File& file) {
   const auto there = TRY(file_at(call, *path));
   if (there) return there->type == file.type ? none : exists;
   const auto added = TRY(add_file(call, *path, file));
+  if (added && file.type == FileType::link) TRY(record_owner(call, *path));
   return added ? none : not_made;
 }
 
@@ -115,9 +117,10 @@ Result<FileRefusal> link(Call& call, std::string_view text, std::string_view tar
     return refusal;
   }
   if (there->type != FileType::link) return exists;
+  const bool is_granted = TRY(check_writer(call, *path));
   TRY(replace_file(call, *path, file));
   // `touch` creates a link without a target.
-  TRY(there->address ? update_call_target(call, *path, file) : add_call_target(call, *path, file));
+  TRY(there->address ? update_call_target(call, *path, file, is_granted) : add_call_target(call, *path, file));
   return none;
 }
 
@@ -163,6 +166,14 @@ Result<void> read_link(Call& call) {
   return set_results(call, {U256::from_be(address)});
 }
 
+Result<void> set_path_writer(Call& call) {
+  if (!call.config.features.has(Feature::explicit_grants)) return no_such_function();
+  const auto text = TRY(call.arguments.text());
+  const Address writer = address_in(TRY(call.arguments.number()));
+  const bool is_allowed = !TRY(call.arguments.number()).is_zero();
+  return set_writer(call, canonical_path(text).value_or(""), writer, is_allowed);
+}
+
 // The tree is whole from the first block on.
 Result<void> nothing_to_mend(Call& call) { return answer(call, none); }
 Result<void> not_for_clients(Call& call) { return answer(call, not_authorised); }
@@ -175,6 +186,7 @@ constexpr Function kFileSystemFunctions[] = {
     {"link(string,string,string)", 0, link_path},
     {"readlink(string)", 0, read_link},
     {"touch(string,string)", 0, touch},
+    {.signature = "setWriter(string,address,bool)", .rows_named = 0, .run = set_path_writer, .is_later = true},
     {"initBfs()", 0, nothing_to_mend},
     {"fixBfs(uint256)", 0, nothing_to_mend},
     {"rebuildBfs(uint256,uint256)", 0, not_for_clients},

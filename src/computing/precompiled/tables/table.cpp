@@ -5,6 +5,7 @@
 #include "codec/tars.hpp"
 #include "computing/precompiled/tables/conditions.hpp"
 #include "computing/precompiled/tables/ordered_keys.hpp"
+#include "computing/precompiled/tables/path_owners.hpp"
 
 namespace hanse::precompiled {
 namespace {
@@ -249,20 +250,26 @@ Result<void> get(Call& call) {
   return set_results(call, {U256(value.has_value()), value ? as_text(*value) : std::string_view()});
 }
 
+template <Result<void> (*change)(Call&)>
+Result<void> as_writer(Call& call) {
+  if (call.config.features.has(Feature::explicit_grants)) TRY(check_writer(call, TRY(called_table_path(call))));
+  return change(call);
+}
+
 constexpr Function kFunctions[] = {
     {"select(string)", 0, select_key},
     {"select((uint8,string)[],(uint32,uint32))", 0, select<false>},
     {"select((uint8,string,string)[],(uint32,uint32))", 0, select<true>},
     {"count((uint8,string)[])", 0, count<false>},
     {"count((uint8,string,string)[])", 0, count<true>},
-    {"insert((string,string[]))", 0, insert},
-    {"update(string,(string,string)[])", 0, update_key},
-    {"update((uint8,string)[],(uint32,uint32),(string,string)[])", 0, update<false>},
-    {"update((uint8,string,string)[],(uint32,uint32),(string,string)[])", 0, update<true>},
-    {"remove(string)", 0, remove_key},
-    {"remove((uint8,string)[],(uint32,uint32))", 0, remove<false>},
-    {"remove((uint8,string,string)[],(uint32,uint32))", 0, remove<true>},
-    {"set(string,string)", 0, set},
+    {"insert((string,string[]))", 0, as_writer<insert>},
+    {"update(string,(string,string)[])", 0, as_writer<update_key>},
+    {"update((uint8,string)[],(uint32,uint32),(string,string)[])", 0, as_writer<update<false>>},
+    {"update((uint8,string,string)[],(uint32,uint32),(string,string)[])", 0, as_writer<update<true>>},
+    {"remove(string)", 0, as_writer<remove_key>},
+    {"remove((uint8,string)[],(uint32,uint32))", 0, as_writer<remove<false>>},
+    {"remove((uint8,string,string)[],(uint32,uint32))", 0, as_writer<remove<true>>},
+    {"set(string,string)", 0, as_writer<set>},
     {"get(string)", 0, get},
 };
 

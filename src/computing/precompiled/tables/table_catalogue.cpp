@@ -4,6 +4,7 @@
 #include <set>
 
 #include "computing/precompiled/tables/files.hpp"
+#include "computing/precompiled/tables/path_owners.hpp"
 #include "computing/precompiled/tables/table_rows.hpp"
 
 namespace hanse::precompiled {
@@ -69,6 +70,7 @@ Result<void> create(Call& call, std::string_view name, const TableInfo& info) {
   const bool added = TRY(add_file(call, path, {FileType::link, address, {}}));
   if (!added) return unmade();
   TRY(set_table_info(call, path, info));
+  TRY(record_owner(call, path));
   return answer(call, no_refusal);
 }
 
@@ -115,6 +117,7 @@ Result<void> append_columns(Call& call) {
   const std::string path = table_path(name);
   auto info = TRY(table_info(call, path));
   if (!info || info->is_key_value) return answer(call, no_such_table);
+  TRY(check_writer(call, path));
   std::vector<std::string>& fields = info->value_fields;
   std::set<std::string_view> known(fields.begin(), fields.end());
   known.insert(info->key_field);

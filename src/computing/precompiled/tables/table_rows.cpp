@@ -40,12 +40,16 @@ std::string table_code(std::string_view path, bool is_key_value) {
   return fmt::format("[PRECOMPILED],{},{}", to_hex(is_key_value ? kKeyValueTables : kTables), path);
 }
 
-Result<Table> called_table(Call& call) {
+Result<std::string> called_table_path(Call& call) {
   const auto account = TRY(call.account(call.callee.to));
   if (!is_table(call.callee.to) || !account->code)
     return fail(Code::not_found, "there is no table at this address; get the table's address from openTable");
   const std::string_view code = as_text(account->code->bytes);
-  std::string path(code.substr(code.rfind(',') + 1));
+  return std::string(code.substr(code.rfind(',') + 1));
+}
+
+Result<Table> called_table(Call& call) {
+  std::string path = TRY(called_table_path(call));
   auto info = TRY(table_info(call, path));
   if (!info) return fail(Code::not_found, "{} does not exist", path);
   return Table{std::move(path), std::move(*info)};

@@ -37,6 +37,7 @@ struct Table {
   TableInfo info;
 };
 Result<Table> called_table(Call& call);
+Result<std::string> called_table_path(Call& call);
 
 // The code of its account, which nothing runs: what FISCO BCOS's clients read there.
 std::string table_code(std::string_view path, bool is_key_value);

@@ -238,6 +238,7 @@ TEST_P(Tables, OneTextInManyPlacesIsBounded) {
 
 TEST_P(Tables, AreContractsToOtherContracts) {
   const Address table = people();
+  output(built_in(0x100e), "setWriter(string,address,bool)", {"/tables/people", U256(), U256(1)});
   journal->end_transaction(true);
   state.apply(*journal->diff());
   const Address caller = proxy_of(table, vm::CALL);

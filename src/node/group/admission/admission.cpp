@@ -13,6 +13,7 @@
 #include "node/executors/remote_signers.hpp"
 #include "node/group/admission/summarize.hpp"
 #include "protocol/transactions/identity.hpp"
+#include "protocol/transactions/replay_protection.hpp"
 #include "storage/commitment/nodes_on_ways.hpp"
 #include "storage/state/payment_records.hpp"
 
@@ -355,6 +356,7 @@ void Admission::check(std::span<Item> items, const ledger::LedgerView& view) con
     if (!item.body || item.in_block) continue;
     const Transaction& tx = **item.body;
     auto checked = check_transaction(view.config(), tx);
+    if (checked && item.from_client) checked = check_client_transaction(view.config(), tx);
     if (checked && item.from_client)
       checked = state::check_payment_tag(view, view.config().features, tx.sender, payment_tag_of(tx), tx.hash);
     if (!checked) {

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
 // JSON-RPC itself: the cases of rpc_cases.mjs, the envelope, filters, and transactions that a door must refuse.
+import { keylessDeployment } from '../../../e2e/harness/keyless.mjs';
 import { accounts, ethers, post, rpc, until } from '../../../e2e/harness/chain.mjs';
 import { show } from './checks.mjs';
 import { cases } from './rpc_cases.mjs';
@@ -253,15 +254,7 @@ async function receiptAtOnce(check, { url }) {
 // The contract that Foundry and others deploy through, so that an address does not depend on the sender. Made by a
 // transaction without a chain id and with a signature that nobody holds the key of.
 async function deployer(check, { url }) {
-  const address = '0x4e59b44847b379578588920ca78fbf26c0b4956c',
-    maker = '0x3fab184622dc19b6109349b94811493bf2a45362',
-    twos = '22'.repeat(32);
-  const made = [
-    '0xf8a58085174876e800830186a08080b853604580600e600039806000f350fe7fffffffffffffffffffffffffffffffffff',
-    'ffffffffffffffffffffffffffffe03601600081602082378035828234f58015156039578182fd5b8082525050506014600c',
-    'f31ba0',
-    `${twos}a0${twos}`,
-  ].join('');
+  const { contract: address, sender: maker, raw: made } = keylessDeployment;
   const code = () => rpc(url, 'eth_getCode', address, 'latest');
   if ((await code()) === '0x') {
     await send(url, { to: maker, value: 10n ** 16n });

@@ -6,6 +6,7 @@
 
 #include "admin/chain/chain_assembly.hpp"
 #include "apps/deploy/plan/steps/chain_steps.hpp"
+#include "protocol/chain_name.hpp"
 
 namespace hanse::deploy {
 namespace {
@@ -88,13 +89,14 @@ Result<std::vector<Genesis>> choose_geneses(const Context& context,
 const char* contradicting_key(const Deployment& deployment, const admin::GroupPlan& group, const Genesis& genesis) {
   const admin::ChainPlan& chain = deployment.chain;
   const GroupConfig& config = genesis.config;
-  if (config.chain_id != chain.chain_id) return "id";
+  if (chain_name_of(config.chain_id) != chain.chain_id) return "id";
   if (config.suite != group.suite) return "groups";
   if (!deployment.invitation.empty()) return nullptr;
   if (consensus_of(config) != chain.consensus.kind) return "consensus";
   if (config.features.has(Feature::native_rules) != chain.native_rules) return "native_rules";
   if (chain.fund_test_accounts && genesis.balances.empty() && !genesis.imported) return "fund_test_accounts";
-  if (chain.groups.size() == 1 && config.web3_chain_id != chain.web3_chain_id) return "web3_chain_id";
+  if (chain.groups.size() == 1 && chain.web3_chain_id != 0 && config.web3_chain_id != chain.web3_chain_id)
+    return "web3_chain_id";
   return nullptr;
 }
 

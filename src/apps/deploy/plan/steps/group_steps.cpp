@@ -14,6 +14,7 @@
 #include "apps/deploy/plan/steps/chain_steps.hpp"
 #include "apps/deploy/plan/steps/genesis_steps.hpp"
 #include "base/hex.hpp"
+#include "protocol/chain_name.hpp"
 #include "protocol/release_window.hpp"
 
 namespace hanse::deploy {
@@ -54,8 +55,10 @@ Result<Genesis> create_group_genesis(const Context& context, const AddedGroup& g
   admin::ChainPlan settings = context.deployment.chain;
   settings.groups = {{group.id, group.suite}};
   settings.consensus.kind = group.consensus;
-  settings.web3_chain_id = admin::web3_chain_id_for(settings.chain_id, group.id);
+  settings.web3_chain_id = 0;
   Genesis genesis = TRY(admin::assemble(settings, std::move(requests))).chain.groups.front();
+  genesis.config.chain_id = chain.groups.front().config.chain_id;
+  if (settings.is_test_chain()) genesis.config.web3_chain_id = admin::web3_chain_id_for(settings.chain_id, group.id);
   // The members may still run the last release, so the group gets no later feature that the chain began without.
   for (const Genesis& earlier : chain.groups)
     for (const NamedFeature& one : kRecentFeatures)
@@ -81,7 +84,7 @@ Result<std::optional<Genesis>> proposed_genesis(const Context& context, const Ad
 
 Result<void> check_matches_section(const Context& context, const AddedGroup& group, const Genesis& genesis) {
   const GroupConfig& config = genesis.config;
-  if (config.chain_id != context.deployment.chain.chain_id || config.group_id != group.id)
+  if (chain_name_of(config.chain_id) != context.deployment.chain.chain_id || config.group_id != group.id)
     return fail(Code::bad_config, "its genesis is for group {} of {}", config.group_id, config.chain_id);
   if (config.suite != group.suite || (group.genesis.empty() && consensus_of(config) != group.consensus))
     return fail(Code::bad_config, "suite or consensus differs from its genesis, which is permanent");

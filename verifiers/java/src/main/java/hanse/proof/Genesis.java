@@ -23,7 +23,8 @@ final class Genesis {
   private static final List<String> FEATURES = List.of("evm_osaka", "write_set_root", "precompiled", "membership", "system_contracts",
       "call_address_error", "sharding", "block_hash_history", "native_limits", "native_rules", "governance", "state_trie",
       "ethereum_header", "privacy_contracts", "execution_v2", "messages_v2", "wasm", "tx_identity_v2",
-      "confidential_payments", "timed_governance", "adjustable_limits", "fisco2_rules", "payment_ids");
+      "confidential_payments", "timed_governance", "adjustable_limits", "fisco2_rules", "payment_ids",
+      "explicit_grants", "no_ring_signatures");
 
   final Suite suite;
   final String chain, group, canonicalText, fingerprint;
