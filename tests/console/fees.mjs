@@ -193,7 +193,7 @@ async function rejectTypingErrors(chain) {
     await assert.rejects(shell(`hanse ${line}`), WRONG_CHECKSUM);
 }
 
-export const run = () => withChain({ nodes: 2, funded: false, args: ['--console', 'developer'] }, chain => withBrowser(async newTab => {
+export const run = () => withChain({ nodes: 2, funded: false, args: ['--fisco-permissions', '--console', 'developer'] }, chain => withBrowser(async newTab => {
   chain.start();
   const page = await newTab();
   await addKeys(page, chain);

@@ -42,5 +42,5 @@ await scenario('a Hardhat test programs a result', async () => {
 });
 
 // Only such a group has all the built-in contracts.
-const kComplete = { nodes: 1, consensus: 'rpbft', args: ['--native', '--epoch-sealers', '1'] };
+const kComplete = { nodes: 1, consensus: 'rpbft', args: ['--native', '--fisco-permissions', '--epoch-sealers', '1'], withoutFeatures: ['no_ring_signatures'] };
 await accept('the results of the other contracts decode', kComplete, chain => checkResults(chain, start(chain)));

@@ -286,7 +286,7 @@ async function developmentNode() {
   });
 }
 
-await accept('calls', { nodes: 2 }, async chain => {
+await accept('calls', { nodes: 2, args: ['--fisco-permissions'] }, async chain => {
   chain.start();
   const context = await setUp(chain);
   const stages = [estimates, failures, fees, authorizations, overrides, blocks, storage, traces, lightClient, developmentNode, pendingState];

@@ -10,7 +10,7 @@ const { ethers, accept, assert, rpc, until } = await import('./harness/chain.mjs
 const consensus = '0x0000000000000000000000000000000000001003';
 const notAuthorised = ethers.toBeHex(ethers.toTwos(-50000n, 256), 32);
 
-await accept('governance', { funded: false, room: 1, args: ['--group', 'group0', '--group', 'group1:sm'] }, async chain => {
+await accept('governance', { funded: false, room: 1, args: ['--group', 'group0', '--group', 'group1:sm', '--fisco-permissions'] }, async chain => {
   const groups = ['group0', 'group1'], folder = i => `${chain.dir}/node${i}`;
   chain.start();
   for (const group of groups) {

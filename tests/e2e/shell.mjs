@@ -189,6 +189,7 @@ function checkManyRows(chain) {
   const sql = statement => chain.json('sql', statement), keys = Array.from({ length: 620 }, (_, i) => String(i));
   sql('create table many(id int primary key, note)');
   const [table] = chain.json('contract', 'call', `0x${'1002'.padStart(40, '0')}`, 'openTable(string)(address)', 'many').values;
+  chain.run('contract', 'send', `0x${'100e'.padStart(40, '0')}`, 'setWriter(string,address,bool)', '/tables/many', 'Points', 'true');
   for (let i = 0; i < keys.length; i += 155) chain.run('contract', 'send', 'Points', 'fill', table, `[${keys.slice(i, i + 155)}]`);
   assert.deepEqual(sql('select id from many').rows.flat(), keys);
   assert.deepEqual(sql('select id from many where id != 600 limit 510 offset 100').rows.flat(), keys.filter(key => key !== '600').slice(100, 610));

@@ -83,6 +83,8 @@ async function useFiles(bfs, probe) {
   for (const path of paths) await bfs('mkdir', path);
   for (const type of ['link', 'link', 'contract', 'socket']) await bfs('touch', '/apps/empty', type);
   await bfs('touch', '/usr/code', 'contract');
+  for (const path of ['/apps/empty', '/apps/probe/1', '/usr/code', '?']) await bfs('setWriter', path, probe, true);
+  await link('probe', '1', probe, '');
   await bfs('list(string)', '/apps/empty');
   for (const target of [probe, `0X${probe.slice(2)}`, sender, addresses.CAST, '0x12', '']) {
     await link(' shop ', 'v1', target, '[]');

@@ -168,7 +168,7 @@ async function checkPayments(context, cash, source) {
 /** @param {Context} context */
 export default async function (context) {
   for (const suite of ['standard', 'sm']) {
-    await accept(`token payments, ${suite}`, { nodes: 1, args: ['--group', `group0:${suite}`] }, (/** @type {import('../harness/chain.mjs').Chain} */ chain) => {
+    await accept(`token payments, ${suite}`, { nodes: 1, args: ['--group', `group0:${suite}`, '--fisco-permissions'] }, (/** @type {import('../harness/chain.mjs').Chain} */ chain) => {
       chain.start();
       chain.run('committee', 'new', chain.dir, '--governor', accounts[0].address); // Without one, contracts cannot be frozen.
       if (suite === 'standard') return checkPayments(context, ConfidentialFixture.deploy(chain), `url = ${chain.web3(0)}`);

@@ -61,7 +61,10 @@ const order = (name: string, ...values: (string | bigint)[]): Order =>
   <template v-if="state.value">
     <dl class="facts">
       <dt>{{ t('Administrator', '管理员') }}</dt>
-      <dd><AddressLink :address="state.value.administrator" is-whole /></dd>
+      <dd v-if="BigInt(state.value.administrator) === 0n">
+        {{ t('None; the committee can appoint one', '无；可由委员会指定') }}
+      </dd>
+      <dd v-else><AddressLink :address="state.value.administrator" is-whole /></dd>
       <dt>{{ t('Status', '状态') }}</dt>
       <dd data-state>{{ state.value.isAvailable ? t('active', '正常') : t('frozen or abolished', '已冻结或废止') }}</dd>
     </dl>

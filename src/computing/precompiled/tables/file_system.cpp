@@ -186,7 +186,7 @@ constexpr Function kFileSystemFunctions[] = {
     {"link(string,string,string)", 0, link_path},
     {"readlink(string)", 0, read_link},
     {"touch(string,string)", 0, touch},
-    {.signature = "setWriter(string,address,bool)", .rows_named = 0, .run = set_path_writer, .is_later = true},
+    {"setWriter(string,address,bool)", 0, set_path_writer, false, true},
     {"initBfs()", 0, nothing_to_mend},
     {"fixBfs(uint256)", 0, nothing_to_mend},
     {"rebuildBfs(uint256,uint256)", 0, not_for_clients},
