@@ -33,40 +33,25 @@ Result<FabricMspConfig> organisation_of(const RoleSettings& role) {
                             role.msp_folder);
 }
 
-Result<DefinitionArgs> definition_of(const ChaincodePlan& plan) {
-  const auto saved = TRY(plan.collections_file.empty() ? "[]" : read_small_file(plan.collections_file));
-  const auto collections = TRY(parse_collections(saved, plan.collections_file));
-  ApplicationPolicy policy{.reference = "/Channel/Application/Endorsement"};
-  if (!plan.policy.empty()) {
-    const auto parsed = TRY(parse_policy(plan.policy));
-    policy = {parsed};
-  }
-  return DefinitionArgs{1, plan.name, plan.version, "", "", encode(policy), collections, plan.init_required};
-}
-
 Call lifecycle(const std::string& channel_id, const char* function, std::string argument) {
   return {channel_id, kLifecycle, {function, std::move(argument)}};
 }
 
-// Sets the sequence and version of `wanted`. Returns true if an identical definition is already committed.
-Result<bool> continue_sequence(LocalNetwork& network, const LocalNode& peer, const std::string& channel_id,
-                               DefinitionArgs& wanted) {
+// Returns nothing if the chaincode is not defined.
+Result<std::optional<DefinitionArgs>> query_definition(LocalNetwork& network, const LocalNode& peer,
+                                                       const ChaincodePlan& plan) {
   const auto answer =
-      network.query_peer(peer, lifecycle(channel_id, "QueryChaincodeDefinition", encode(DefinitionName{wanted.name})));
-  const std::string named = std::exchange(wanted.version, wanted.version.empty() ? "1" : wanted.version);
-  if (!answer && answer.error().code == Code::not_found) return false;
-  const auto present = TRY(answer ? decode<QueriedDefinition<Approvals>>(*answer) : pass(answer));
-  if (present.collections && !present.collections->configs.empty() && wanted.collections->configs.empty())
-    return fail(Code::bad_request,
-                "{} has private data collections, which cannot be removed; pass them again with --collections",
-                wanted.name);
-  const bool is_same = present.endorsement_plugin == "escc" && present.validation_plugin == "vscc" &&
-                       present.validation_parameter == wanted.validation_parameter &&
-                       present.init_required == wanted.init_required && (named.empty() || named == present.version) &&
-                       present.collections.value_or(CollectionConfigs()) == *wanted.collections;
-  wanted.sequence = present.sequence + (is_same ? 0 : 1);
-  if (named.empty()) wanted.version = is_same ? present.version : std::to_string(wanted.sequence);
-  return is_same;
+      network.query_peer(peer, lifecycle(plan.channel_id, "QueryChaincodeDefinition", encode(DefinitionName{plan.name})));
+  if (!answer && answer.error().code == Code::not_found) return std::nullopt;
+  const auto found = TRY(answer ? decode<QueriedDefinition<Approvals>>(*answer) : pass(answer));
+  return DefinitionArgs{found.sequence,
+                        plan.name,
+                        found.version,
+                        found.endorsement_plugin,
+                        found.validation_plugin,
+                        found.validation_parameter,
+                        found.collections.value_or(CollectionConfigs()),
+                        found.init_required};
 }
 
 bool excludes_orderer(const std::string& block, const Settings& settings) {
@@ -103,10 +88,12 @@ Result<void> approve_package(LocalNetwork& network, const LocalNode& peer, const
   return sent || is_approved() ? Result<void>() : pass(sent);
 }
 
-Result<void> commit_chaincode(LocalNetwork& network, const LocalNode& peer, const std::string& channel_id,
-                              DefinitionArgs definition) {
-  const auto sent = network.submit(peer, lifecycle(channel_id, "CommitChaincodeDefinition", encode(definition)));
-  if (sent || continue_sequence(network, peer, channel_id, definition).value_or(false)) return {};
+Result<void> commit_chaincode(LocalNetwork& network, const LocalNode& peer, const ChaincodePlan& plan,
+                              const DefinitionArgs& definition) {
+  const auto sent = network.submit(peer, lifecycle(plan.channel_id, "CommitChaincodeDefinition", encode(definition)));
+  if (sent) return {};
+  const auto committed = query_definition(network, peer, plan).value_or(std::nullopt);
+  if (committed && encode(*committed) == encode(definition)) return {};
   return within("the local organisations approved the definition, but the commit failed", sent.error());
 }
 
@@ -235,10 +222,32 @@ Result<CreatedChannel> create_channel(const LocalNetwork& network, const std::st
   return CreatedChannel{*config, *outcomes};
 }
 
+Result<DefinitionArgs> next_definition(const ChaincodePlan& plan, const std::optional<DefinitionArgs>& committed) {
+  const std::string default_policy = encode(ApplicationPolicy{.reference = "/Channel/Application/Endorsement"});
+  DefinitionArgs next =
+      committed.value_or(DefinitionArgs{0, plan.name, "", "escc", "vscc", default_policy, CollectionConfigs()});
+  if (plan.policy.starts_with('/')) {
+    next.validation_parameter = encode(ApplicationPolicy{.reference = plan.policy});
+  } else if (!plan.policy.empty()) {
+    const auto policy = TRY(parse_policy(plan.policy));
+    next.validation_parameter = encode(ApplicationPolicy{policy});
+  }
+  if (!plan.collections_file.empty()) {
+    const auto saved = TRY(read_small_file(plan.collections_file));
+    next.collections = TRY(parse_collections(saved, plan.collections_file));
+  }
+  next.init_required = plan.init_required.value_or(next.init_required);
+  if (!plan.version.empty()) next.version = plan.version;
+  if (committed && encode(next) == encode(*committed)) return next;
+  ++next.sequence;
+  if (plan.version.empty()) next.version = std::to_string(next.sequence);
+  return next;
+}
+
 Result<DefinitionArgs> define_chaincode(LocalNetwork& network, const ChaincodePlan& plan) {
-  auto definition = TRY(definition_of(plan));
   const auto peers = TRY(network.channel_peers(plan.channel_id));
-  const auto is_committed = TRY(continue_sequence(network, *peers.current, plan.channel_id, definition));
+  const auto committed = TRY(query_definition(network, *peers.current, plan));
+  auto definition = TRY(next_definition(plan, committed));
   // An approval can switch an organisation to the package immediately, so all peers must have the package first.
   for (const LocalNode* peer : peers.members) TRY(install_package(network, *peer, plan));
   std::set<std::string> organisations;
@@ -248,8 +257,8 @@ Result<DefinitionArgs> define_chaincode(LocalNetwork& network, const ChaincodePl
     TRY(approve_package(network, *peer, plan, definition));
     last = peer;
   }
-  if (is_committed) return definition;
-  TRY(commit_chaincode(network, *last, plan.channel_id, definition));
+  if (committed && committed->sequence == definition.sequence) return definition;
+  TRY(commit_chaincode(network, *last, plan, definition));
   return definition;
 }
 

@@ -4,6 +4,7 @@
 #pragma once
 #include "admin/channels/local_network.hpp"
 #include "fabric/config/genesis.hpp"
+#include "fabric/wire/lifecycle.hpp"
 
 namespace hanse::fabric {
 
@@ -33,15 +34,20 @@ struct CreatedChannel {
 Result<CreatedChannel> create_channel(const LocalNetwork& network, const std::string& folder, const ChannelPlan& plan,
                                       bool joins);
 
+// A setting that is empty keeps its committed value.
 struct ChaincodePlan {
   std::string channel_id = kDefaultChannel, name;
   std::string package;     // The bytes of the package to install, if any.
   std::string package_id;  // The package id to approve.
-  std::string policy;      // A text for parse_policy(). If empty, the channel's policy applies.
+  std::string policy;      // A text for parse_policy(), or the path of one of the channel's policies.
   std::string collections_file;
   std::string version;  // Defaults to the committed version if nothing else changes, else to the sequence.
-  bool init_required = false;
+  std::optional<bool> init_required;
 };
+
+// Returns the definition that the plan leads to. It equals `committed` in everything that the plan does not set, and
+// has the next sequence number if it differs at all. Errors: io, bad_config.
+Result<DefinitionArgs> next_definition(const ChaincodePlan& plan, const std::optional<DefinitionArgs>& committed);
 
 // Installs at the folder's peers of the channel, approves for their organisations, and commits. Returns the definition.
 // Steps that are already done are skipped.

@@ -9,6 +9,7 @@
 
 #include "base/temporary_folder.hpp"
 #include "crypto/x509/x509_server.hpp"
+#include "os/files.hpp"
 
 namespace hanse::fabric {
 namespace {
@@ -70,6 +71,40 @@ TEST(JoinChannel, LeavesTheBlockForAStoppedNode) {
   const JoinedChannel joined = join_channel(created.block_file, options.folder).value();
   EXPECT_EQ(joined.outcomes, std::vector<std::string>{"will join at its next start"});
   EXPECT_FALSE(std::filesystem::is_empty(joined.nodes.front().settings.files.join_folder()));
+}
+
+TEST(ChaincodeUpgrade, ChangesOnlyWhatThePlanSets) {
+  const TemporaryFolder folder("channels");
+  const std::string file = folder.path() / "collections.json";
+  write_small_file(file, R"json([{"name":"new","policy":"OR('A.member')"}])json", kPublicMode, false).value();
+  const CollectionConfigs collections{{{StaticCollection{"old"}}}};
+  const DefinitionArgs committed{4, "assets", "1.0", "signer", "validator", "policy", collections, true};
+  for (unsigned set = 0; set < 16; ++set) {
+    SCOPED_TRACE(set);
+    ChaincodePlan plan{.name = "assets"};
+    if ((set & 1) != 0) plan.policy = "OR('A.peer')";
+    if ((set & 2) != 0) plan.collections_file = file;
+    if ((set & 4) != 0) plan.init_required = false;
+    if ((set & 8) != 0) plan.version = "1.1";
+    const DefinitionArgs next = next_definition(plan, committed).value();
+    EXPECT_EQ(next.validation_parameter == "policy", plan.policy.empty());
+    EXPECT_EQ(next.collections == collections, plan.collections_file.empty());
+    EXPECT_EQ(next.init_required, !plan.init_required.has_value());
+    EXPECT_EQ(next.endorsement_plugin, "signer");
+    EXPECT_EQ(next.validation_plugin, "validator");
+    EXPECT_EQ(next.sequence, set == 0 ? 4 : 5);
+    EXPECT_EQ(next.version, set == 0 ? "1.0" : set < 8 ? "5" : "1.1");
+    EXPECT_EQ(encode(next_definition(plan, next).value()), encode(next)) << "repeating the command changes nothing";
+  }
+}
+
+TEST(ChaincodeUpgrade, ReturnsToTheChannelsPolicyByItsPath) {
+  const DefinitionArgs first = next_definition({.name = "assets"}, std::nullopt).value();
+  EXPECT_EQ(first.sequence, 1);
+  const DefinitionArgs second = next_definition({.name = "assets", .policy = "OR('A.peer')"}, first).value();
+  const DefinitionArgs third = next_definition({.policy = "/Channel/Application/Endorsement"}, second).value();
+  EXPECT_EQ(third.sequence, 3);
+  EXPECT_EQ(third.validation_parameter, first.validation_parameter);
 }
 
 TEST(LocalNetwork, SignsAsAnAdministratorAnywhereOnDisk) {

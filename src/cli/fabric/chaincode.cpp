@@ -141,9 +141,11 @@ void add_chaincode(cli::Commands& commands) {
   for (cli::Command* app : {&run, &deployment}) {
     app->add_option("--name", options->plan.name, "chaincode name")->required();
     app->add_option("--policy", options->plan.policy,
-                    "endorsement policy, such as OR('Org1MSP.peer', 'Org2MSP.peer') (default: majority)");
+                    "endorsement policy, such as OR('Org1MSP.peer', 'Org2MSP.peer'), or the path of a channel policy "
+                    "(default: unchanged, or /Channel/Application/Endorsement for new chaincode)");
     app->add_option("--collections", options->plan.collections_file,
-                    "private data collection definitions, in the JSON format used by `peer lifecycle`");
+                    "private data collection definitions, in the JSON format used by `peer lifecycle` "
+                    "(default: unchanged)");
   }
   deployment
       .add_option("--version", options->plan.version,
@@ -153,8 +155,13 @@ void add_chaincode(cli::Commands& commands) {
                    ? "must be 1 to 256 characters and must not start with -"
                    : "";
       });
-  deployment.add_flag("--init-required", options->plan.init_required,
-                      "require `hanse chaincode invoke --init` before each version can be used");
+  deployment.add_flag_callback(
+      "--init-required", [options] { options->plan.init_required = true; },
+      "require `hanse chaincode invoke --init` before each version can be used; upgrades keep this setting");
+  deployment
+      .add_flag_callback(
+          "--no-init-required", [options] { options->plan.init_required = false; }, "stop requiring a call to Init")
+      ->excludes("--init-required");
   cli::Command& invoke = commands.add(chaincode, "invoke", "submit a transaction and wait for it to commit",
                                       "hanse chaincode invoke basic TransferAsset asset1 Riga --dir /tmp/chain",
                                       [options](cli::Format) { return chaincode_call(*options, true); });

@@ -70,7 +70,11 @@ function deployVersions(folder) {
   const collections = join(folder, 'collections.json');
   writeFileSync(collections, JSON.stringify([{ name: 'own', policy: "OR('Org1MSP.member')", requiredPeerCount: 0, maxPeerCount: 1 }]));
   answers('at sequence 3', ...deploy, '--collections', collections);
-  answers('pass them again with --collections', ...deploy);
+  const upgrade = deploy.slice(0, -1);
+  answers('at sequence 3', ...upgrade);
+  answers('at sequence 4, version 2.0; initialise', ...upgrade, '--version', '2.0');
+  answers('at sequence 5', ...upgrade, '--no-init-required');
+  answers('asset1', 'query', 'guarded', 'ReadAsset', 'asset1');
   answers('peer lifecycle chaincode package', 'deploy', folder, '--name', 'guarded');
 }
 
