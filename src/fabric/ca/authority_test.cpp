@@ -62,9 +62,61 @@ TEST(CaEnrollment, EverySignatureHasALowS) {
 TEST(CaEnrollment, HostsCannotInjectOtherNames) {
   TestAuthority ca;
   const Json body = Json::parse(R"({"profile":"tls","hosts":["a,DNS:b","::1"]})");
-  const std::string pem = ca.enroll("admin", "adminpw", body).certificate;
+  ca.add("peer0", R"({"type":"peer"})");
+  const std::string pem = ca.enroll("peer0", "pw", body).certificate;
   EXPECT_EQ(x509::hosts_of(pem).value(), (std::vector<std::string>{"a,DNS:b", "::1"}));
   EXPECT_TRUE(printed(pem).contains("TLS Web Server Authentication, TLS Web Client Authentication"));
+}
+
+TEST(CaEnrollment, OnlyNodesGetTheHostNamesThatTheyRequest) {
+  using Hosts = std::vector<std::string>;
+  const Hosts wanted{"orderer.example.com", "127.0.0.1"}, none{"no-host.invalid"};
+  TestAuthority ca;
+  for (const std::string type : {"client", "admin", "auditor", "peer", "orderer"}) {
+    SCOPED_TRACE(type);
+    const bool is_node = type == "peer" || type == "orderer";
+    const std::string id = type + ".example.com";
+    ca.add(id, Json{{"type", type}}.dump().c_str());
+    const auto hosts_for = [&](const Json& body) { return x509::hosts_of(ca.enroll(id, "pw", body).certificate).value(); };
+    EXPECT_EQ(ca.send(ca.enrollment(id, "pw", {{"profile", "tls"}, {"hosts", wanted}})).status, is_node ? 201 : 400);
+    EXPECT_EQ(hosts_for({{"hosts", wanted}}), is_node ? wanted : none);
+    if (!is_node) EXPECT_EQ(hosts_for({{"profile", "tls"}}), none) << "the ID must not count as a host name";
+  }
+}
+
+TEST(CaEnrollment, AnIdentityWithListedHostsGetsOnlyThose) {
+  TestAuthority ca;
+  for (const std::string type : {"client", "peer"}) {
+    const Json attributes = Json::array({{{"name", "hf.Hosts"}, {"value", "a.example.com, ::1"}}});
+    ca.add(type, Json{{"type", type}, {"attrs", attributes}}.dump().c_str());
+    const auto status_for = [&](const std::vector<std::string>& hosts) {
+      return ca.send(ca.enrollment(type, "pw", {{"profile", "tls"}, {"hosts", hosts}})).status;
+    };
+    EXPECT_EQ(status_for({"A.example.com", "::1"}), 201);
+    EXPECT_EQ(status_for({"a.example.com", "b.example.com"}), 400);
+  }
+}
+
+TEST(CaEnrollment, AnAffiliationGrantsNoRole) {
+  TestAuthority ca;
+  ca.authority.registry().add_affiliation("org1.orderer").value();
+  const Json ann{{"id", "ann"}, {"secret", "pw"}, {"type", "user"}, {"affiliation", "org1.orderer"}};
+  ASSERT_EQ(ca.call(ca.admin, "POST", "/register", ann.dump()).outcome(), kCreated);
+  EXPECT_EQ(ca.send(ca.enrollment("ann", "pw")).status, 500);
+}
+
+TEST(CaEnrollment, ARegistrarOfClientsCannotObtainHostNames) {
+  TestAuthority ca;
+  const auto clerk = ca.add("clerk", R"({"attrs":[{"name":"hf.Registrar.Roles","value":"client"},
+                                                  {"name":"hf.Registrar.Attributes","value":"*"}]})");
+  const char* const hosts = R"({"attrs":[{"name":"hf.Hosts","value":"a.example.com"}]})";
+  ca.add("ann");
+  ca.add("service", hosts);
+  ca.add("branch", R"({"attrs":[{"name":"hf.IntermediateCA","value":"true"}]})");
+  EXPECT_EQ(ca.call(clerk, "PUT", "/identities/ann", hosts).outcome(), kNotAuthorized);
+  EXPECT_EQ(ca.call(clerk, "PUT", "/identities/ann", R"({"secret":"new"})").outcome(), kOk);
+  for (const std::string id : {"admin", "service", "branch"})
+    EXPECT_EQ(ca.call(clerk, "PUT", "/identities/" + id, R"({"secret":"new"})").outcome(), kNotAuthorized) << id;
 }
 
 TEST(CaEnrollment, AFailedRequestDoesNotUseUpAnEnrollment) {

@@ -1,8 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
 // The routes cainfo, enroll and reenroll.
+#include <openssl/x509v3.h>
+
 #include "base/encoding/base64.hpp"
-#include "base/split.hpp"
 #include "fabric/ca/call.hpp"
 
 namespace hanse::fabric::ca {
@@ -33,6 +34,27 @@ Result<void> check_authority_request(const Call& call, Profile profile) {
   return {};
 }
 
+// Returns the requested names that the caller may have. fabric-ca-client adds its machine's name to every request, so a
+// forbidden host is an error only where a TLS certificate is requested for it.
+Result<std::vector<x509::AlternativeName>> select_names(const Call& call, const SigningRequest& request,
+                                                        Profile profile) {
+  const auto hosts = TRY(call.body.texts("hosts"));
+  const auto requested = call.body.has("hosts") ? TRY(parse_hosts(hosts)) : request.hosts;
+  std::vector<x509::AlternativeName> names;
+  for (const x509::AlternativeName& name : requested) {
+    if ((name.kind != GEN_DNS && name.kind != GEN_IPADD) || may_use_host(call.caller, name.value)) names.push_back(name);
+    else if (profile == Profile::tls && call.body.has("hosts"))
+      return reject(kBadRequestField,
+                    "'{}' cannot have the host name {}. For a TLS client certificate, pass --csr.hosts ''. For a "
+                    "server, a registrar must list the name in the attribute {}",
+                    call.caller.id, name.value, kHosts);
+  }
+  // Without a DNS name, OpenSSL and Node.js would accept the common name as a host name.
+  if (!may_use_host(call.caller, call.caller.id) && std::ranges::count(names, GEN_DNS, &x509::AlternativeName::kind) == 0)
+    names.push_back({GEN_DNS, "no-host.invalid"});
+  return names;
+}
+
 Result<Json> issue_to_caller(Call& call) {
   const std::string pem = TRY(call.body.text("certificate_request"));
   const SigningRequest request = TRY(parse_signing_request(pem));
@@ -42,13 +64,10 @@ Result<Json> issue_to_caller(Call& call) {
   const Profile profile = TRY(parse_profile(TRY(call.body.text("profile"))));
   if (request.is_for_authority || profile == Profile::authority) TRY(check_authority_request(call, profile));
 
-  std::vector<std::string> units = split(caller.affiliation, '.');
-  units.insert(units.begin(), caller.type);
+  const auto units = TRY(units_of(caller));
   x509::CertificateTemplate fields{subject_of(request.subject, caller.id, units), call.now_s - kBackdatingS,
                                    call.now_s + valid_hours(call.settings, profile) * kHourS, extensions_of(profile)};
-  const auto hosts = TRY(call.body.texts("hosts"));
-  if (profile != Profile::authority)
-    fields.alternative_names = call.body.has("hosts") ? TRY(parse_hosts(hosts)) : request.hosts;
+  if (profile != Profile::authority) fields.alternative_names = TRY(select_names(call, request, profile));
   const auto requested = TRY(call.body.attribute_requests("attr_reqs"));
   if (const auto attributes = TRY(select_attributes(caller, requested)))
     fields.raw_extensions.push_back(attribute_extension(*attributes));

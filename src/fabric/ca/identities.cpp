@@ -106,6 +106,7 @@ Result<Json> get_identity(Call& call) {
 Result<Json> modify_identity(Call& call) {
   Identity identity = TRY(find_managed_identity(call));
   const auto [changes, secret] = TRY(read_identity_request(call.body));
+  if (!secret.empty()) TRY(check_may_set_secret(call.caller, identity));
   if (!changes.affiliation.empty()) TRY(change_affiliation(call, identity, changes.affiliation));
   if (!changes.type.empty()) {
     TRY(check_manages_type(call.caller, changes.type));

@@ -39,6 +39,10 @@ Result<void> check_may_name(const Identity& registrar, std::string_view name) {
   return reject(kUnauthorized, "{} of '{}' does not cover '{}'", kRegistrarAttributes, registrar.id, name);
 }
 
+bool is_role(std::string_view unit) {
+  return unit == "client" || unit == "admin" || unit == "peer" || unit == "orderer";
+}
+
 // A registrar can pass on only the powers that it has.
 Result<void> check_may_grant(const Identity& registrar, const Attribute& granted, const Attributes& result) {
   const std::string& name = granted.name;
@@ -47,6 +51,8 @@ Result<void> check_may_grant(const Identity& registrar, const Attribute& granted
       return reject(kUnauthorized, "{} must be true or false", name);
     return check_power(registrar, name);
   }
+  if (name == kHosts)  // A registrar of nodes can obtain any host name.
+    return check_manages_type(registrar, "orderer") ? Result<void>() : check_manages_type(registrar, "peer");
   if (name != kRoles && name != kDelegateRoles && name != kRegistrarAttributes)
     return reject(kUnauthorized, "the attribute '{}' is reserved", name);
   const Attribute* const own = find_attribute(registrar.attributes, name);
@@ -189,6 +195,33 @@ Result<void> check_may_set(const Identity& registrar, const Attributes& changes,
     if (change.name.starts_with("hf.")) TRY(check_may_grant(registrar, change, result));
   }
   return {};
+}
+
+Result<void> check_may_set_secret(const Identity& registrar, const Identity& other) {
+  for (const Attribute& one : other.attributes) {
+    const bool is_power = one.name == kIntermediateCa ? parse_flag(one.value).value_or(false)
+                                                      : (one.name == kRoles || one.name == kHosts) && !one.value.empty();
+    if (is_power) TRY(check_may_grant(registrar, one, other.attributes));
+  }
+  return {};
+}
+
+bool may_use_host(const Identity& identity, std::string_view host) {
+  const auto listed = split_list(in_lower_case(value_of(identity.attributes, kHosts)));
+  if (!listed.empty()) return std::ranges::count(listed, in_lower_case(host)) > 0;
+  const std::string type = in_lower_case(identity.type);
+  return type == "peer" || type == "orderer";
+}
+
+// NodeOUs reject a certificate with two roles, so only a type that is not a role leaves room for another.
+Result<std::vector<std::string>> units_of(const Identity& identity) {
+  std::vector<std::string> units = split(identity.affiliation, '.');
+  for (const std::string& unit : units)
+    if (!is_role(identity.type) && is_role(unit) && unit != "client")
+      return reject(kCannotIssue, "The affiliation would give '{}' the role {}; change its type or affiliation",
+                    identity.id, unit);
+  units.insert(units.begin(), identity.type);
+  return units;
 }
 
 Result<std::int64_t> enrollment_limit(std::int64_t requested, std::int64_t ca_limit) {

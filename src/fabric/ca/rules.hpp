@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// Who may do what at a CA, as in Fabric CA. These functions are pure. They fail with the reasons of rejections.hpp.
+// Who may do what at a CA. The rules are Fabric CA's, except that a client cannot obtain a node's name or role. These
+// functions are pure. They fail with the reasons of rejections.hpp.
 #pragma once
 
 #include <span>
@@ -13,7 +14,7 @@ namespace hanse::fabric::ca {
 inline constexpr std::string_view kRoles = "hf.Registrar.Roles", kDelegateRoles = "hf.Registrar.DelegateRoles";
 inline constexpr std::string_view kRegistrarAttributes = "hf.Registrar.Attributes", kRevoker = "hf.Revoker";
 inline constexpr std::string_view kIntermediateCa = "hf.IntermediateCA", kGenerateCrl = "hf.GenCRL";
-inline constexpr std::string_view kAffiliationManager = "hf.AffiliationMgr";
+inline constexpr std::string_view kAffiliationManager = "hf.AffiliationMgr", kHosts = "hf.Hosts";
 inline constexpr std::string_view kEnrollmentId = "hf.EnrollmentID", kType = "hf.Type", kAffiliation = "hf.Affiliation";
 
 // Keeps a certificate small enough for a channel, which accepts identities of up to 16 KiB.
@@ -46,6 +47,16 @@ Result<void> check_manages_type(const Identity& caller, std::string_view type);
 Result<void> check_manages(const Identity& caller, const Identity& other);
 // Checks that the registrar may set `changes` on an identity that has the `existing` attributes.
 Result<void> check_may_set(const Identity& registrar, const Attributes& changes, const Attributes& existing);
+// Checks that the registrar may set the other identity's secret, with which it could use that identity's powers to
+// register nodes or obtain host names.
+Result<void> check_may_set_secret(const Identity& registrar, const Identity& other);
+
+// Returns true if the identity's certificates may name this DNS name or IP address. If the identity has hf.Hosts, that
+// attribute must list the host. Otherwise the identity must be a peer or an orderer.
+bool may_use_host(const Identity& identity, std::string_view host);
+// Returns the organisational units of the identity's certificates. Fails with kCannotIssue if the affiliation would
+// give the identity a role that its type does not.
+Result<std::vector<std::string>> units_of(const Identity& identity);
 
 // Returns the limit to store for a new identity. `requested` is 0 for the CA's limit.
 Result<std::int64_t> enrollment_limit(std::int64_t requested, std::int64_t ca_limit);

@@ -7,6 +7,7 @@
 #include "fabric/config/config_update.hpp"
 #include "fabric/config/fabric_checks.hpp"
 #include "fabric/config/update_admission.hpp"
+#include "fabric/orderer/administrators.hpp"
 #include "fabric/orderer/quorum_check.hpp"
 #include "fabric/orderer/voters.hpp"
 #include "fabric/transport/stores.hpp"
@@ -91,22 +92,21 @@ Result<void> Orderer::join(const Block& config_block) {
   return {};
 }
 
-Result<void> Orderer::keep_forked_database(const std::string& channel_id) const {
+Result<void> Orderer::remove(const std::string& channel_id) {
+  if (!channels_.contains(channel_id)) return fail(Code::not_found, "channel does not exist");
   const std::string kept = fmt::format("{}/{:.200}.orderer-{}", context_.left_folder, channel_id, wall_ms());
   TRY(make_directories(context_.left_folder));
-  const auto store = TRY(context_.service.databases.open(context_.folder, channel_id));
-  TRY(store->copy_to(kept));
-  context_.service.log.with("orderer", channel_id).warn("kept the forked database in {}", kept);
+  const auto channel = channels_.extract(channel_id);
+  channel.mapped()->close();
+  TRY(context_.service.databases.set_aside(context_.folder, channel.key(), kept));
+  context_.service.log.with("orderer", channel.key()).warn("removed the channel; its database is now in {}", kept);
   return {};
 }
 
-Result<void> Orderer::remove(const std::string& channel_id) {
-  if (const auto known = find(channel_id); known && known->has_forked()) TRY(keep_forked_database(channel_id));
-  const auto channel = channels_.extract(channel_id);
-  if (!channel) return fail(Code::not_found, "channel does not exist");
-  channel.mapped()->close();
-  context_.service.log.with("orderer", channel_id).info("removed the channel");
-  return context_.service.databases.remove(context_.folder, channel_id);
+Result<void> Orderer::check_administrator(const net::TlsPeer& client) const {
+  if (tls_key_of(client) == context_.keys.tls.identity().key_id || is_administrator_subject(client.subject)) return {};
+  return fail(Code::refused, "{} is not an administrator; use a certificate with OU=admin, or this orderer's TLS certificate",
+              client.subject);
 }
 
 std::shared_ptr<OrderedChannel> Orderer::find(const std::string& channel_id) const {

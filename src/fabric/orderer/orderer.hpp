@@ -20,19 +20,20 @@ class Orderer {
 
   // Joins the block's channel. Errors: in_use (already joined), bad_config, not_supported, io.
   Result<void> join(const Block& config_block);
-  // Deletes the channel's database, or moves it to `fabric.left` if it contains a fork.
+  // Moves the channel's database to `fabric.left`. Errors: not_found, io.
   Result<void> remove(const std::string& channel_id);
   std::shared_ptr<OrderedChannel> find(const std::string& channel_id) const;
   const Channels& channels() const { return channels_; }
   // Returns the number of envelopes that were waiting for a block at the last tick.
   std::size_t waiting_count() const { return waiting_count_; }
+  // Fails with refused unless the verified TLS certificate is an administrator's or has this orderer's own key.
+  Result<void> check_administrator(const net::TlsPeer& client) const;
   const OrdererKeys& keys() const { return context_.keys; }
 
   void broadcast(Envelope envelope, std::move_only_function<void(BroadcastResponse)> reply);
 
  private:
   void tick();
-  Result<void> keep_forked_database(const std::string& channel_id) const;
   Result<std::string> admit(const OrderedChannel& channel, const ChannelConfig& config, const Envelope& envelope,
                             const OpenedPayload& payload, const IdentityPtr& writer);
   void serve_broadcast(const GrpcStreamPtr& stream);

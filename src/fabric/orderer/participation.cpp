@@ -152,6 +152,9 @@ void answer_participation(Orderer& orderer, const net::HttpRequest& request,
                           std::move_only_function<void(net::HttpResponse)> reply) {
   const std::string_view path = std::string_view(request.target).substr(0, request.target.find('?')),
                          accepts = request.field("Accept");
+  if (!request.certificate) return reply(rejection(403, "a TLS client certificate is required"));
+  if (const auto may = orderer.check_administrator(*request.certificate); !may)
+    return reply(rejection(403, may.error().text));
   if (path == "/participation/v1/") return reply({.status = 302, .fields = {{"Location", std::string(kChannels)}}});
   if (!path.starts_with(kChannels) || (path != kChannels && path[kChannels.size()] != '/'))
     return reply(rejection(404, "path not found"));

@@ -11,6 +11,14 @@
 #include "os/files.hpp"
 
 namespace hanse::fabric {
+namespace {
+
+Result<void> copy_store(const std::string& from, const std::string& to) {
+  const auto store = TRY(kv::open_rocksdb(from));
+  return store->copy_to(to);
+}
+
+}  // namespace
 
 std::vector<std::string> channels_in(const std::string& folder) {
   std::vector<std::string> ids;
@@ -71,6 +79,20 @@ void ChannelDatabases::when_replicated(std::move_only_function<void()> then) {
       next();
     });
   });
+}
+
+Result<void> ChannelDatabases::set_aside(const std::string& folder, const std::string& channel_id,
+                                         const std::string& to) const {
+  const std::string path = folder + "/" + channel_id;
+  if (replication_) replication_->close(path);
+  std::error_code error;
+  std::filesystem::rename(path, to, error);
+  if (error == std::errc::cross_device_link) {  // The databases have a volume of their own.
+    TRY(copy_store(path, to));
+    return remove(folder, channel_id);
+  }
+  if (error) return fail(Code::io, "cannot move {} to {}: {}", path, to, error.message());
+  return sync_path(std::filesystem::path(to).parent_path());
 }
 
 // Renames the directory first, so that a crash cannot leave a partial database.

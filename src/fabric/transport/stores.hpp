@@ -35,6 +35,8 @@ class ChannelDatabases {
   bool is_replicated() const { return replication_.has_value(); }
   Result<std::shared_ptr<kv::KvStore>> open(const std::string& folder, const std::string& channel_id) const;
   Result<void> remove(const std::string& folder, const std::string& channel_id) const;  // The database must be closed.
+  // Moves a closed database to the new directory `to`, whose parent must exist. Errors: io.
+  Result<void> set_aside(const std::string& folder, const std::string& channel_id, const std::string& to) const;
 
   // Calls `then` on the loop once no standby can take over without all earlier changes, or immediately if the node has
   // no standby. Callbacks run in order. They never run if the standby takes over first.

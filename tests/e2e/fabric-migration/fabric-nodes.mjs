@@ -92,6 +92,6 @@ export class FabricOrderer extends RestartableNode {
 
   reconnect() {
     this.client.close();
-    this.network.orderers[this.index] = new Orderer(this.addresses, this.network.ordererOrg.tls, kWithinMs);
+    this.network.orderers[this.index] = new Orderer(this.addresses, this.network.ordererOrg.adminTls, kWithinMs);
   }
 }

@@ -43,6 +43,7 @@ export function readOrganisation(mspId, folder, domain, nodePath) {
   const identity = (certificates, keys) => new Identity(mspId, pemIn(join(folder, certificates)), createPrivateKey(readFileSync(join(folder, keys, 'priv_sk'))));
   const member = path => identity(join(path, 'msp/signcerts'), join(path, 'msp/keystore'));
   const tls = name => readFileSync(join(folder, nodePath, 'tls', name));
+  const adminTls = name => readFileSync(join(folder, `users/Admin@${domain}/tls`, name));
   return {
     mspId,
     admin: member(`users/Admin@${domain}`),
@@ -50,5 +51,6 @@ export function readOrganisation(mspId, folder, domain, nodePath) {
     node: member(nodePath),
     ca: identity('ca', 'ca'),
     tls: { ca: tls('ca.crt'), cert: tls('server.crt'), key: tls('server.key') },
+    adminTls: { ca: tls('ca.crt'), cert: adminTls('client.crt'), key: adminTls('client.key') },
   };
 }

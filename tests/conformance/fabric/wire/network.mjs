@@ -30,7 +30,7 @@ export function payloadOf({ response }) {
 }
 
 export class Network {
-  // Each of `orgs` is {mspId, admin, user, node, ca, tls, peer}; `ordererOrg` has no user and no peer.
+  // Each of `orgs` is {mspId, admin, user, node, ca, tls, adminTls, peer}; `ordererOrg` has no user and no peer.
   constructor({ dir, channel, block, peers, orderers }, { deadlineMs = 60_000 } = {}) {
     Object.assign(this, { channel, genesis: readFileSync(block) });
     this.orgs = peers.map(({ mspId, address }) => {
@@ -40,7 +40,7 @@ export class Network {
     });
     this.peers = this.orgs.map(org => org.peer);
     this.ordererOrg = readOrganisation('OrdererMSP', join(dir, 'organizations/ordererOrganizations/example.com'), 'example.com', 'orderers/orderer.example.com');
-    this.orderers = orderers.map(addresses => new Orderer(addresses, this.ordererOrg.tls, deadlineMs));
+    this.orderers = orderers.map(addresses => new Orderer(addresses, this.ordererOrg.adminTls, deadlineMs));
   }
 
   proposal(options) { return proposal({ signer: this.orgs[0].user, channel: this.channel, ...options }); }
