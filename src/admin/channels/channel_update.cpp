@@ -9,6 +9,7 @@
 
 #include "admin/channels/channel_setup.hpp"
 #include "admin/channels/local_network.hpp"
+#include "base/check.hpp"
 #include "crypto/x509/x509_text.hpp"
 #include "fabric/config/config_update.hpp"
 #include "fabric/config/update_admission.hpp"
@@ -146,7 +147,8 @@ Result<void> remove_invalid_admins(FabricMspConfig& config) {
   return {};
 }
 
-// Adds a revocation list. Checks its issuer, because a list from another CA would be stored but have no effect.
+// Adds the file's revocation lists that the organisation's CAs have signed; others would have no effect. Each list gets
+// its own entry, because Fabric reads only the first list of an entry.
 Result<void> revoke(ConfigGroup& root, const std::string& msp_id, const std::string& file) {
   const auto pem = TRY(read_pem_file(file));
   const auto lists = x509::read_revocation_lists(pem);
@@ -163,10 +165,17 @@ Result<void> revoke(ConfigGroup& root, const std::string& msp_id, const std::str
       for (const auto* kind : {&msp.root_certs, &msp.intermediate_certs})
         for (const std::string& one : *kind) all += one + "\n";
       const auto authorities = x509::read_certificates(all);
-      if (!authorities ||
-          !std::ranges::all_of(*lists, [&](const auto& list) { return x509::signer_of(list.get(), *authorities); }))
+      bool has_own_list = false;
+      for (const x509::CrlHandle& list : *lists) {
+        if (!authorities || !x509::signer_of(list.get(), *authorities)) continue;
+        has_own_list = true;
+        const x509::Bio text(BIO_new(BIO_s_mem()));
+        CHECK(PEM_write_bio_X509_CRL(text.get(), list.get()) == 1);
+        if (std::ranges::count(msp.revocation_lists, x509::text_of(text)) == 0)
+          msp.revocation_lists.push_back(x509::text_of(text));
+      }
+      if (!has_own_list)
         return fail(Code::bad_config, "{} is not signed by a CA of {} and would have no effect", file, msp_id);
-      if (std::ranges::count(msp.revocation_lists, pem) == 0) msp.revocation_lists.push_back(pem);
       TRY(remove_invalid_admins(msp));
       set_value(group, "MSP", encode(MspConfig{0, encode(msp)}));
     }

@@ -80,7 +80,13 @@ Result<Json> authenticate_and_handle(Call& call, const Route& route) {
   }
   if (call.exchange.request.body.empty() && (route.method == "POST" || route.method == "PUT"))
     return reject(kEmptyBody, "Empty request body");
-  return route.handle(call);
+  auto result = route.handle(call);
+  if (!result || (route.handle != revoke && route.method != "DELETE")) return result;
+  const auto saved = save_revocation_list(call.settings, call.issuer, call.registry, call.now_s);
+  if (saved) return result;
+  call.commits_on_error = true;  // A failed device must not hold up a revocation.
+  return reject(kCannotIssue, "The CA has stored the change, but cannot write {}; fix the cause and restart the CA: {}",
+                kRevocationFile, saved.error().text);
 }
 
 Result<Json> run_route(Call& call, const Route& route) {
@@ -182,6 +188,13 @@ Result<Json> Authority::call_as_operator(const std::string& method, const std::s
     if (outcome) return std::move(outcome->result);
     exchange.hash_password();
   }
+}
+
+Result<void> Authority::write_revocation_file(std::int64_t now_s) {
+  TRY(registry_.begin());
+  auto saved = save_revocation_list(settings_, issuer_, registry_, now_s);
+  registry_.roll_back();
+  return saved;
 }
 
 Result<std::string> Authority::issue_as_operator(const std::string& id, const std::string& signing_request) {

@@ -38,6 +38,9 @@ class Authority {
   // Issues an enrolment certificate without asking for the identity's password.
   Result<std::string> issue_as_operator(const std::string& id, const std::string& signing_request);
 
+  // Brings kRevocationFile up to date, as each request that revokes does. Errors: io, and those of the key's device.
+  Result<void> write_revocation_file(std::int64_t now_s);
+
   const Settings& settings() const { return settings_; }
   const Issuer& issuer() const { return issuer_; }
   Registry& registry() { return registry_; }

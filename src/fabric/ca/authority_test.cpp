@@ -157,6 +157,26 @@ TEST(CaEnrollment, APasswordThatChangesWhileItIsHashedIsRejected) {
   EXPECT_EQ(ca.authority.handle(exchange)->status, 401);
 }
 
+TEST(CaRevocationFile, FollowsEachRevocationAndRemoval) {
+  TestAuthority ca({.allows_identity_removal = true});
+  const auto listed_count = [&] {
+    const std::string pem = read_small_file(ca.path(kRevocationFile)).value();
+    return x509::parse_revocation_lists(pem).value().front().serials.size();
+  };
+  for (const char* id : {"ann", "bob", "eve"}) ca.add(id);
+  ASSERT_EQ(ca.call(ca.admin, "POST", "/revoke", R"({"id":"ann"})").outcome(), kOk);
+  EXPECT_EQ(listed_count(), 1u);
+  ASSERT_EQ(ca.call(ca.admin, "DELETE", "/identities/bob").outcome(), kOk);
+  EXPECT_EQ(listed_count(), 2u);
+
+  std::filesystem::remove(ca.path(kRevocationFile));
+  std::filesystem::create_directory(ca.path(kRevocationFile));
+  EXPECT_EQ(ca.call(ca.admin, "POST", "/revoke", R"({"id":"eve"})").status, 500);
+  std::filesystem::remove(ca.path(kRevocationFile));
+  ASSERT_TRUE(ca.authority.write_revocation_file(ca.now_s));
+  EXPECT_EQ(listed_count(), 3u) << "the revocation is stored although the file could not be written";
+}
+
 TEST(CaTokens, ATokenCoversTheMethodTheTargetAndTheBody) {
   TestAuthority ca;
   const net::HttpRequest request = ca.signed_request(ca.admin, "GET", "/identities/admin", "{}");

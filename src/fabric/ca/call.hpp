@@ -55,6 +55,10 @@ Handler revoke, generate_crl, list_certificates;
 // pseudonyms.cpp
 Handler issue_pseudonyms;
 
+// Writes all revocations to kRevocationFile, if there are any. Call it in a transaction, so that another process cannot
+// replace the file with an older list.
+Result<void> save_revocation_list(const Settings& settings, const Issuer& issuer, Registry& registry,
+                                  std::int64_t now_s);
 // Removes an identity and revokes its certificates.
 Result<void> delete_identity(Call& call, const std::string& id, std::string_view reason);
 // Revokes an identity's pseudonyms. Expired ones stay off the revocation list, which would link them to their owner,

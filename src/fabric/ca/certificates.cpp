@@ -3,6 +3,7 @@
 // The routes revoke, gencrl and certificates.
 #include "base/encoding/base64.hpp"
 #include "fabric/ca/call.hpp"
+#include "os/files.hpp"
 
 namespace hanse::fabric::ca {
 namespace {
@@ -47,13 +48,17 @@ Result<CertificateIds> revoke_identity(Call& call, const std::string& id, std::i
   return call.registry.revoke_certificates_of(id, reason, call.now_s);
 }
 
-Result<std::string> encoded_revocation_list(Call& call, const TimeRange& expires, const TimeRange& revoked) {
-  auto revocations = TRY(call.registry.list_revocations(expires, revoked));
+Result<std::string> sign_revocations(const Settings& settings, const Issuer& issuer, std::vector<Revocation> revocations,
+                                     std::int64_t now_s) {
   // The true time would link a pseudonym to its owner's other certificates. Fabric ignores this field.
   for (Revocation& one : revocations)
-    if (one.is_pseudonym) one.revoked_s = call.now_s;
-  const std::int64_t next_s = call.now_s + call.settings.crl_hours * kHourS;
-  return to_base64(TRY(call.issuer.create_revocation_list(revocations, call.now_s, next_s)));
+    if (one.is_pseudonym) one.revoked_s = now_s;
+  return issuer.create_revocation_list(revocations, now_s, now_s + settings.crl_hours * kHourS);
+}
+
+Result<std::string> encoded_revocation_list(Call& call, const TimeRange& expires, const TimeRange& revoked) {
+  auto revocations = TRY(call.registry.list_revocations(expires, revoked));
+  return to_base64(TRY(sign_revocations(call.settings, call.issuer, std::move(revocations), call.now_s)));
 }
 
 Result<TimeRange> body_range(const Members& body, const char* after, const char* before, Reason if_empty) {
@@ -95,6 +100,15 @@ Result<CertificateFilter> read_certificate_filter(const Call& call) {
 }
 
 }  // namespace
+
+// The file is private, because comparing two versions links a user to the user's pseudonyms.
+Result<void> save_revocation_list(const Settings& settings, const Issuer& issuer, Registry& registry,
+                                  std::int64_t now_s) {
+  auto revocations = TRY(registry.list_revocations({}, {}));
+  if (revocations.empty()) return {};
+  const std::string list = TRY(sign_revocations(settings, issuer, std::move(revocations), now_s));
+  return write_small_file(settings.path(kRevocationFile), list, kSecretMode);
+}
 
 Result<Json> revoke(Call& call) {
   const std::string owner = TRY(call.body.text("id"));

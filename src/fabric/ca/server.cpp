@@ -100,6 +100,7 @@ Server::~Server() {
 Result<std::unique_ptr<Server>> Server::start(const Settings& settings, const Log& log) {
   Authority authority = TRY(Authority::open(settings, log));
   TRY(check_keys(authority));
+  TRY(authority.write_revocation_file(wall_clock_ms() / 1000));
   warn_of_validity(settings, log);
   net::HttpServerConfig config{
       .host = settings.listen_host, .port = static_cast<std::uint16_t>(settings.port), .limits = kRequestLimits};

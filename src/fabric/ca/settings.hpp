@@ -13,7 +13,8 @@ inline constexpr const char* kCertificateFile = "ca-cert.pem";
 inline constexpr const char* kChainFile = "ca-chain.pem";  // Only an intermediate CA has it.
 inline constexpr const char* kKeyFile = "ca-key.pem";
 inline constexpr const char* kDatabaseFile = "ca.db";
-// A link with this name in a node's directory lets the node's console administer the CA.
+inline constexpr const char* kRevocationFile = "crl.pem";  // It exists from the first revocation on.
+// A link with this name in a node's directory lets the node follow the CA's revocations, and its console administer it.
 inline constexpr const char* kLinkInNode = "fabric-ca";
 
 // Paths are relative to `folder`.

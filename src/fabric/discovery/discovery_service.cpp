@@ -53,7 +53,7 @@ DiscoveryScope authorise(const Peer& peer, const SignedDiscoveryRequest& signed_
       const ConfigPtr config = channel->config();
       const IdentityPtr signer =
           signer_of(*config, peer.context().service.signatures.cache(), client, {payload}, signature);
-      if (signer && !signer->has_expired(wall_ms()) && config->check(kWriters, signer))
+      if (peer.context().service.is_current(signer) && config->check(kWriters, signer))
         scope.channels[id] = capture_channel(peer, *channel);
     }
   }

@@ -38,12 +38,13 @@ Result<void> check_header(const OpenedProposal& proposal) {
 
 // The client gets only Fabric's generic error. The reason goes to the log.
 Result<void> check_creator(const OpenedProposal& proposal, const MspSet& msps, const IdentityPtr& signer,
-                           const Log& log) {
+                           const ServiceContext& service) {
   if (signer && signer->is_valid()) return {};
   const auto named = msps.identify(proposal.signer.creator);
-  log.info("rejected a proposal: {}", !named ? named.error().text
-                                             : fmt::format("{} of {}: {}", (*named)->name, (*named)->msp_id,
-                                                           signer ? signer->problem : "invalid signature"));
+  std::string reason = signer ? signer->problem : "invalid signature";
+  if (named && service.signatures.revoked().contains(**named)) reason = "the certificate has been revoked";
+  service.log.info("rejected a proposal: {}",
+                   named ? fmt::format("{} of {}: {}", (*named)->name, (*named)->msp_id, reason) : named.error().text);
   return fail(Code::refused, "error validating proposal: access denied: channel [{}] creator org {}",
               proposal.channel.channel_id, named ? "[" + (*named)->msp_id + "]" : "unknown, creator is malformed");
 }
@@ -158,7 +159,7 @@ void Endorser::process(const ProposalPtr& proposal, std::uint64_t height, Endors
       msps, proposal->signer.creator, {sent.proposal}, sent.signature,
       [this, proposal, channel, config, &msps, height, name = std::move(*name),
        then = std::move(counted)](const IdentityPtr& creator) mutable {
-        if (const auto good = check_creator(*proposal, msps, creator, peer_.context().service.log); !good)
+        if (const auto good = check_creator(*proposal, msps, creator, peer_.context().service); !good)
           return then(pass(good));
         Invocation invocation{{}, nullptr, proposal, creator, std::move(name), *proposal->spec->input};
         if (!channel) return run(std::move(invocation), std::move(then));

@@ -36,6 +36,7 @@ struct EventFeed {
   Result<void> authorise_again() {
     const IdentityPtr signer = channel.config()->msps->identify(request.identity).value_or(nullptr);
     if (signer && signer->has_expired(wall_ms())) return fail(Code::refused, "client identity expired");
+    if (signer && revoked.contains(*signer)) return fail(Code::refused, "client identity revoked");
     if (channel.config() == config) return {};
     config = channel.config();
     return config->check_access("gateway/ChaincodeEvents", kReaders, signer);
@@ -46,6 +47,7 @@ struct EventFeed {
   ConfigPtr config;
   EventsRequest request;
   std::uint64_t next;
+  const RevokedCertificates& revoked;
 };
 
 }  // namespace
@@ -172,10 +174,9 @@ void Gateway::chaincode_events(const GrpcStreamPtr& stream, const SignedRequest&
               const std::uint64_t first = after                   ? after->version.block
                                           : asked.start.specified ? asked.start.specified->number
                                                                   : channel.height();
-              feed(peer_.context().service.loop, stream, channel,
-                   [events = EventFeed{channel, *stream, channel.config(), asked, first}]() mutable {
-                     return events.send_next();
-                   });
+              const ServiceContext& service = peer_.context().service;
+              EventFeed events{channel, *stream, channel.config(), asked, first, service.signatures.revoked()};
+              feed(service.loop, stream, channel, [events = std::move(events)]() mutable { return events.send_next(); });
             });
 }
 

@@ -149,8 +149,15 @@ void Gossip::on_message(net::GrpcStream* stream, const std::string& bytes) {
   }
 }
 
+std::vector<GossipPeer> Gossip::peers_of(const ChannelConfig& config) const {
+  std::vector<GossipPeer> peers = membership_.peers_of(config);
+  std::erase_if(peers, [this](const GossipPeer& peer) { return !service_.is_current(peer.identity); });
+  return peers;
+}
+
 IdentityPtr Gossip::identity_in(const std::string& pki_id, const ChannelConfig& config) const {
-  return membership_.contains(pki_id) ? membership_.identity_in(pki_id, config) : nullptr;
+  const IdentityPtr identity = membership_.contains(pki_id) ? membership_.identity_in(pki_id, config) : nullptr;
+  return service_.is_current(identity) ? identity : nullptr;
 }
 
 void Gossip::send(const std::string& pki_id, const GossipMessage& message) {

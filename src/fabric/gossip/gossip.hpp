@@ -27,7 +27,7 @@ class Gossip {
   void tick();                               // Must be called four times per second.
   void connect(const std::string& address);  // Keeps trying until the address has not been named for ten minutes.
 
-  std::vector<GossipPeer> peers_of(const ChannelConfig& config) const { return membership_.peers_of(config); }
+  std::vector<GossipPeer> peers_of(const ChannelConfig& config) const;
   // Returns null unless the peer is connected and is a peer of that channel.
   IdentityPtr identity_in(const std::string& pki_id, const ChannelConfig& config) const;
   void send(const std::string& pki_id, const GossipMessage& message);  // Drops the message if there is no connection.

@@ -53,7 +53,9 @@ Result<Identity> read_identity(const std::string& msp_id, std::string_view pem) 
                     .serialized = encode(SerializedIdentity{msp_id, std::string(pem)}),
                     .fingerprint = fingerprint_of(certificate),
                     .valid_until_s = x509::seconds_of(X509_get0_notAfter(certificate)),
-                    .key = x509::Pkey(X509_get_pubkey(certificate))};
+                    .key = x509::Pkey(X509_get_pubkey(certificate)),
+                    .issuer = x509::common_name(X509_get_issuer_name(certificate)),
+                    .serial = x509::hex_of(X509_get0_serialNumber(certificate))};
   if (!identity.key) return fail(Code::bad_certificate, "the key cannot be read: {}", take_openssl_reason());
   identity.p256_key = p256_key_of(identity.key.get());
   if (!identity.p256_key) identity.other_key = written_by(i2d_X509_PUBKEY, X509_get_X509_PUBKEY(certificate));

@@ -31,6 +31,7 @@ struct Identity {
   bool signs_with_sm2 = false;  // True for an SM2 key in an MSP whose hash family is SM3.
   // The rules of the channel whose MSP produced this identity. They also govern its signatures and principals.
   ValidationRules rules = ValidationRules::legacy;
+  std::string issuer = {}, serial = {};  // The issuer's common name, and the serial number in hex.
 
   bool is_valid() const { return problem.empty(); }
   bool has(Role role) const { return (roles >> static_cast<unsigned>(role) & 1) != 0; }

@@ -104,6 +104,9 @@ Result<void> Orderer::remove(const std::string& channel_id) {
 }
 
 Result<void> Orderer::check_administrator(const net::TlsPeer& client) const {
+  const std::string& msp_id = context_.keys.identity.identity().msp_id;
+  if (context_.service.signatures.revoked().contains(msp_id, client.issuer, client.serial))
+    return fail(Code::refused, "the certificate of {} has been revoked", client.subject);
   if (tls_key_of(client) == context_.keys.tls.identity().key_id || is_administrator_subject(client.subject)) return {};
   return fail(Code::refused, "{} is not an administrator; use a certificate with OU=admin, or this orderer's TLS certificate",
               client.subject);
@@ -216,7 +219,7 @@ void Orderer::serve_voters(const GrpcStreamPtr& stream, const std::string& reque
   }
   const IdentityPtr reader = signer_of(*config, context_.service.signatures.cache(), payload->signer.creator,
                                        {envelope->payload}, envelope->signature);
-  if (!reader || reader->has_expired(wall_ms()) || !context_.service.is_timely(payload->channel) ||
+  if (!context_.service.is_current(reader) || !context_.service.is_timely(payload->channel) ||
       !config->check("/Channel/Readers", reader)) {
     stream->finish({GrpcCode::permission_denied, "the client is not a channel reader, or the clocks are out of sync"});
     return;

@@ -178,7 +178,7 @@ Result<void> Peer::join(const Block& genesis) {
 
 bool Peer::is_signed_by_admin(const std::string& signer, std::string_view message, std::string_view signature) const {
   const IdentityPtr identity = own_msp_.identify(signer).value_or(nullptr);
-  return identity && identity->is_valid() && identity->has(Role::admin) && !identity->has_expired(wall_ms()) &&
+  return context_.service.is_current(identity) && identity->is_valid() && identity->has(Role::admin) &&
          context_.service.signatures.cache().verify({*identity, {message}, signature});
 }
 

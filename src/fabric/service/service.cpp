@@ -19,6 +19,7 @@
 #include "fabric/service/marks.hpp"
 #include "fabric/service/port_limits.hpp"
 #include "fabric/service/problems.hpp"
+#include "fabric/service/revocation_watch.hpp"
 #include "fabric/service/waiting_packages.hpp"
 #include "net/http/http_server.hpp"
 #include "node/stores/encrypted_node.hpp"
@@ -72,6 +73,7 @@ struct Service::Impl {
   void join_waiting();
   void update_marks();
   void update_client_trust();
+  void update_revocations();
   OpenStores open_stores() const;
   ChannelProblems find_problems() const;
   void poll();
@@ -112,6 +114,7 @@ struct Service::Impl {
   std::unique_ptr<net::HttpServer> admin_server;
   const std::vector<CertificateValidity> certificates = certificate_validities(settings);
   Marks marks{settings.files};
+  RevocationWatch revocations{settings.files.folder, signatures.revoked()};
   std::vector<port::Problem> rejections;  // One for each rejected join block.
   ProblemReport report{service.metrics, service.log};
   Readiness readiness{certificates};
@@ -151,6 +154,7 @@ Result<void> Service::Impl::listen(GrpcPort port, net::HostPort address, std::sh
 Result<void> Service::Impl::start_orderer() {
   const auto own = TRY(read_orderer_credentials(settings));
   for (const std::string& warning : own.warnings) service.log.warn("{}", warning);
+  revocations.add_organisation(own.msp.config(), settings.orderer->msp_folder, own.admin_tls->files().authorities.text);
   orderer_dialer.emplace(loop, own.tls, settings.reached_at);
   orderer.emplace(OrdererContext{service,
                                  runtime,
@@ -185,6 +189,7 @@ Result<void> Service::Impl::start_orderer() {
 Result<void> Service::Impl::start_peer() {
   auto own = TRY(read_credentials(*settings.peer));
   for (const std::string& warning : own.warnings) service.log.warn("{}", warning);
+  revocations.add_organisation(own.msp.config(), settings.peer->msp_folder, "");
   const auto invoke = [this](const Invocation& caller, const std::string& name, ChaincodeInput input,
                              Completed completed) {
     endorser->invoke_for(caller, name, std::move(input), std::move(completed));
@@ -287,6 +292,15 @@ void Service::Impl::update_client_trust() {
   }
 }
 
+void Service::Impl::update_revocations() {
+  std::vector<ConfigPtr> configs;
+  if (peer)
+    for (const auto& [id, channel] : peer->channels()) configs.push_back(channel->config());
+  if (orderer)
+    for (const auto& [id, channel] : orderer->channels()) configs.push_back(channel->config());
+  revocations.update(std::move(configs));
+}
+
 OpenStores Service::Impl::open_stores() const {
   OpenStores open;
   if (peer)
@@ -311,6 +325,7 @@ ChannelProblems Service::Impl::find_problems() const {
   for (const CertificateValidity& one : certificates)
     if (const auto problem = expiry_problem(one, wall_ms())) all[""].push_back(*problem);
   all[""].insert(all[""].end(), rejections.begin(), rejections.end());
+  std::ranges::move(revocations.problems(), std::back_inserter(all[""]));
   if (peer && !peer->snapshot_join().failure().empty())
     all[""].push_back({port::ProblemKind::behind, port::Severity::warning, peer->snapshot_join().failure(),
                        "fix the cause and rerun `hanse channel join-snapshot`"});
@@ -331,6 +346,7 @@ void Service::Impl::poll() {
   join_waiting();
   update_marks();
   update_client_trust();
+  update_revocations();
   if (archivers) archivers->update();
   report.update_memory(open_stores(), databases.memory());
   if (orderer) report.update_quorum_margins(*orderer);

@@ -131,8 +131,7 @@ class Delivery : public std::enable_shared_from_this<Delivery> {
       return false;
     }
     if (signer_ && config != authorised_by_) signer_ = config->msps->identify(signer_->serialized).value_or(nullptr);
-    const bool may =
-        signer_ && !signer_->has_expired(wall_ms()) && (config == authorised_by_ || rules_.admits(*config, signer_));
+    const bool may = service_.is_current(signer_) && (config == authorised_by_ || rules_.admits(*config, signer_));
     authorised_by_ = config;
     if (!may) end(Status::forbidden);
     return may;

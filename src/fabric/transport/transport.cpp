@@ -18,6 +18,7 @@ std::int64_t wall_ms() {
 void SignatureQueue::check(const MspSet& msps, const std::string& signer, MessageParts message,
                            std::string_view signature, std::move_only_function<void(IdentityPtr)> then) {
   IdentityPtr identity = msps.identify(signer).value_or(nullptr);
+  if (identity && revoked_.contains(*identity)) identity = nullptr;
   if (identity) checks_.emplace_back(*identity, message, signature);
   waiting_.emplace_back(std::move(identity), std::move(then));
   if (waiting_.size() == 1) loop_.post([this] { flush(); });
@@ -56,6 +57,10 @@ bool ServiceContext::is_timely(const ChannelHeader& header) const {
   const std::int64_t now_s = wall_ms() / 1000, window_s = time_window_ms / 1000;
   return header.timestamp && header.timestamp->seconds >= now_s - window_s &&
          header.timestamp->seconds <= now_s + window_s;
+}
+
+bool ServiceContext::is_current(const IdentityPtr& identity) const {
+  return identity && !identity->has_expired(wall_ms()) && !signatures.revoked().contains(*identity);
 }
 
 void broadcast_to(net::GrpcClient& orderer, const Envelope& envelope,

@@ -6,6 +6,7 @@
 #include "base/log.hpp"
 #include "base/metrics.hpp"
 #include "fabric/config/channel_config.hpp"
+#include "fabric/transport/revoked_certificates.hpp"
 #include "fabric/transport/stores.hpp"
 #include "fabric/wire/services.hpp"
 #include "net/grpc/grpc.hpp"
@@ -26,16 +27,18 @@ class SignatureQueue {
  public:
   SignatureQueue(net::IoLoop& loop, SignatureCache& cache) : loop_(loop), cache_(cache) {}
 
-  // Calls `then` with the signer, or with null if the signer is unknown or the signature is invalid.
+  // Calls `then` with the signer, or with null if the signer is unknown or in revoked(), or the signature is invalid.
   void check(const MspSet& msps, const std::string& signer, MessageParts message, std::string_view signature,
              std::move_only_function<void(IdentityPtr)> then);
   SignatureCache& cache() { return cache_; }
+  RevokedCertificates& revoked() { return revoked_; }
 
  private:
   void flush();
 
   net::IoLoop& loop_;
   SignatureCache& cache_;
+  RevokedCertificates revoked_;
   std::vector<SignatureCheck> checks_;
   std::vector<std::pair<IdentityPtr, std::move_only_function<void(IdentityPtr)>>> waiting_;
 };
@@ -74,6 +77,9 @@ struct ServiceContext {
   std::int64_t time_window_ms = 900'000;  // The largest accepted difference between a request's time and the clock.
 
   bool is_timely(const ChannelHeader& header) const;
+  // Returns false for null, and for a certificate that has expired or that this node knows to be revoked. Call it for
+  // a signer that `signatures` has not just checked, such as that of an open stream.
+  bool is_current(const IdentityPtr& identity) const;
 };
 
 inline std::unexpected<GrpcStatus> grpc_failure(GrpcCode code, std::string message) {

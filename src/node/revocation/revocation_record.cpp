@@ -4,6 +4,7 @@
 
 #include <algorithm>
 #include <filesystem>
+#include <mutex>
 
 #include "access/auth/policy/policy_file.hpp"
 #include "crypto/x509/x509_revocation.hpp"
@@ -115,6 +116,8 @@ Result<std::map<std::string, std::string>> plan_record_merge(const std::string& 
 }
 
 Result<bool> merge_into_record(const std::string& folder, const Revocations& added) {
+  static std::mutex mutex;  // A node's main thread and its Fabric thread both add to the record.
+  const std::lock_guard lock(mutex);
   const auto files = TRY(plan_record_merge(folder, added));
   for (const auto& [path, text] : files) TRY(write_small_file(path, text, kPublicMode));
   return !files.empty();

@@ -77,7 +77,7 @@ export const run = () => inWorkplace('channel', async place => {
   await submitAndTrace(place, org1, ann, bob);
   invokeWithPseudonyms(place, org2, eve);
   traceFiles(place);
-  await revokeAndReject(place, org1, ann);
+  await revokeAndReject(place, org1, ann, { isLinked: true });
   await org1.submit(bob, 'vault', 'Writer', 'a');
   const { query, event } = await readWhenExpired(org1);
   assert.match(query, /identity expired/);

@@ -81,14 +81,13 @@ export async function submitAndTrace(place, org, ann, bob) {
 }
 
 // Revokes ann, and checks that the channel then rejects her certificate and her pseudonyms, but not bob's pseudonym.
-export async function revokeAndReject(place, org, ann) {
+export async function revokeAndReject(place, org, ann, { isLinked = false } = {}) {
   await org.client.revoke({ enrollmentID: 'ann', reason: 'keycompromise' }, org.admin);
   place.fails(/status 401/, orderOf(place, org, 'ann', ann));
   const used = takePseudonym(place.path('ann/pseudonyms'));
-  await org.submit(used, 'vault', 'Put', 'until the channel has the list');
-  place.write('crl.pem', Buffer.from(await org.client.generateCRL({}, org.admin), 'base64'));
-  place.run(['channel', 'update', org.channel, '--dir', 'dev', '--revoke', 'Org1MSP=crl.pem']);
   const isRejected = identity => org.submit(identity, 'vault', 'Put', 'late').then(() => false, error => /access denied|revoked/.test(detailsOf(error)));
+  if (isLinked) await until('the peer rejects the identity before the channel does', 30_000, () => isRejected(ann));
+  place.run(['channel', 'update', org.channel, '--dir', 'dev', '--revoke', `Org1MSP=${kCa}/crl.pem`]);
   await until('the revoked identity is rejected', 30_000, () => isRejected(ann));
   for (const pseudonym of [used, takePseudonym(place.path('ann/pseudonyms'))]) assert(await isRejected(pseudonym));
   await org.submit(takePseudonym(place.path('bob/pseudonyms')), 'vault', 'Writer', 'p0');
