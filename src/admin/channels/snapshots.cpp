@@ -138,12 +138,17 @@ Result<PeerSnapshots> manage_snapshots(const SnapshotOptions& options, const OnP
   return PeerSnapshots{std::move(pending), list_completed(peer->settings.files, id)};
 }
 
-Result<std::string> join_by_snapshot(const PeerChoice& choice, const std::string& directory,
-                                     const OnProgress& on_progress) {
-  const auto network = TRY(LocalNetwork::open(choice.folder, choice.signers));
-  const LocalNode* peer = TRY(choose_peer(*network, choice));
+Result<std::string> join_by_snapshot(const SnapshotJoinOptions& options, const OnProgress& on_progress) {
+  if (options.hash.empty())
+    return fail(Code::bad_request,
+                "a snapshot is not signed, so pass --snapshot-hash and --commit-hash; ask several organisations for "
+                "the hashes that `hanse channel snapshot --list` shows for this block");
+  const auto network = TRY(LocalNetwork::open(options.peer.folder, options.peer.signers));
+  const LocalNode* peer = TRY(choose_peer(*network, options.peer));
   const auto before = TRY(channels_of_peer(*network, *peer));
-  TRY(network->query_peer(*peer, {"", "cscc", {"JoinChainBySnapshot", fs::absolute(directory).string()}}));
+  const std::string directory = fs::absolute(options.directory);
+  TRY(network->query_peer(*peer,
+                          {"", "cscc", {"JoinChainByVerifiedSnapshot", directory, options.hash, options.commit_hash}}));
   while (true) {
     if (on_progress)
       on_progress(read_join_progress(peer->settings.files.snapshots_folder()).value_or(Progress{"joining"}));

@@ -40,10 +40,15 @@ struct PeerSnapshots {
 // Requests or cancels a snapshot, and returns the channel's snapshots afterwards. Errors: those of the peer.
 Result<PeerSnapshots> manage_snapshots(const SnapshotOptions& options, const OnProgress& on_progress = {});
 
-// Makes the running peer join by the snapshot in `directory`, which is a path on the peer's machine. Waits until the
-// peer has joined, and returns the channel's name. Errors: those of the peer; refused if the import fails.
-Result<std::string> join_by_snapshot(const PeerChoice& choice, const std::string& directory,
-                                     const OnProgress& on_progress = {});
+struct SnapshotJoinOptions {
+  PeerChoice peer;
+  std::string directory;          // A path on the peer's machine.
+  std::string hash, commit_hash;  // As other peers report them. A snapshot of block 0 has no commit hash.
+};
+
+// Makes the running peer join by the snapshot, if it has the given hashes. Waits until the peer has joined, and returns
+// the channel's name. Errors: bad_request (no hash), those of the peer, refused (the import failed).
+Result<std::string> join_by_snapshot(const SnapshotJoinOptions& options, const OnProgress& on_progress = {});
 
 // Moves the channel's database out of a stopped peer, and returns its new path. The node's orderer is not affected.
 // Errors: in_use (the node is running, or the new path exists), not_found, not_supported (a remote peer), io.

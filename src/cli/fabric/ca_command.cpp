@@ -105,8 +105,6 @@ Result<cli::Answer> ca_pseudonyms(const ca::PseudonymOrder& order) {
 
 Result<cli::Answer> ca_trace(const ca::TraceOptions& options) {
   const auto owner = TRY(ca::trace_certificate(options));
-  if (options.folder.empty() && options.issuer_file.empty())
-    cli::print_notice("warning: anyone can forge a certificate that traces to this ID; verify it with --ca-cert");
   return cli::Answer{printable(owner),
                      JsonWriter().begin_object().key("id").text(printable(owner)).end_object().take()};
 }
@@ -199,7 +197,7 @@ void add_ca_trace(cli::Commands& commands, cli::Command& noun) {
   cli::Option* folder = app.add_option("--dir", options->folder, "look up the owner in this CA directory");
   app.add_option("--auditor-key", options->auditor_key_file, "auditor's private key, used to decrypt the owner's ID")
       ->excludes(folder);
-  app.add_option("--ca-cert", options->issuer_file, "certificate of the CA that must have issued the pseudonym")
+  app.add_option("--ca-cert", options->issuer_file, "certificate of the CA that issued the pseudonym; required with --auditor-key")
       ->excludes(folder);
 }
 

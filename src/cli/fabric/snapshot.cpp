@@ -49,10 +49,24 @@ struct PeerAndArgument {
   std::string argument;
 };
 
-Result<cli::Answer> channel_join_snapshot(const PeerAndArgument& options, cli::Format format) {
+Result<cli::Answer> channel_join_snapshot(const SnapshotJoinOptions& options, cli::Format format) {
   cli::ProgressBar bar(format);
-  const std::string id = TRY(join_by_snapshot(options.peer, options.argument, bar.on_progress()));
+  const std::string id = TRY(join_by_snapshot(options, bar.on_progress()));
   return cli::Answer{"the peer has joined " + id, Json{{"channel", id}}.dump()};
+}
+
+void add_channel_join_snapshot(cli::Commands& commands, cli::Command& channel) {
+  const auto options = std::make_shared<SnapshotJoinOptions>();
+  cli::Command& join =
+      commands.add(channel, "join-snapshot", "join a running peer to a channel using a ledger snapshot",
+                   "hanse channel join-snapshot /mnt/snapshots/mychannel/1000 --snapshot-hash HASH --commit-hash HASH "
+                   "--dir /tmp/chain/node4",
+                   [options](cli::Format format) { return channel_join_snapshot(*options, format); });
+  join.add_option("SNAPSHOT", options->directory, "snapshot directory on the peer's machine")->required();
+  join.add_option("--snapshot-hash", options->hash, "snapshot hash that other organisations report; required");
+  join.add_option("--commit-hash", options->commit_hash, "commit hash that they report; required after block 0");
+  add_peer_options(join, options->peer);
+  add_sign_option(join, options->peer.signers);
 }
 
 Result<cli::Answer> channel_leave(const PeerAndArgument& options) {
@@ -107,14 +121,8 @@ void add_peer_options(cli::Command& app, PeerChoice& peer) {
 
 void add_snapshot_commands(cli::Commands& commands, cli::Command& channel) {
   add_channel_snapshot(commands, channel);
+  add_channel_join_snapshot(commands, channel);
   const auto options = std::make_shared<PeerAndArgument>();
-  cli::Command& join =
-      commands.add(channel, "join-snapshot", "join a running peer to a channel using a ledger snapshot",
-                   "hanse channel join-snapshot /mnt/snapshots/mychannel/1000 --dir /tmp/chain/node4",
-                   [options](cli::Format format) { return channel_join_snapshot(*options, format); });
-  join.add_option("SNAPSHOT", options->argument, "snapshot directory on the peer's machine")->required();
-  add_peer_options(join, options->peer);
-  add_sign_option(join, options->peer.signers);
   cli::Command& leave = commands.add(channel, "leave", "remove a stopped peer from a channel; its database is kept",
                                      "hanse channel leave mychannel --dir /tmp/chain/node4",
                                      [options](cli::Format) { return channel_leave(*options); });

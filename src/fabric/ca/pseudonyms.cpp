@@ -158,9 +158,9 @@ Result<std::string> trace_as_authority(std::string_view certificate, Authority& 
 }
 
 Result<std::string> trace_as_auditor(std::string_view certificate, std::string_view private_key,
-                                     std::optional<std::string_view> issuer) {
+                                     std::string_view issuer) {
   const auto parsed = TRY(first_certificate(certificate));
-  if (issuer) TRY(check_issued_by(parsed.get(), *issuer));
+  TRY(check_issued_by(parsed.get(), issuer));
   const auto keys = x509::read_keys(private_key);
   if (!keys) return fail(Code::bad_key, "no PEM private key found: {}", keys.error().text);
   const OpensslHandle<ASN1_OBJECT, ASN1_OBJECT_free> oid(OBJ_txt2obj(kOwnerOid, 1));

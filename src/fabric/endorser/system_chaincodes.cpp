@@ -92,12 +92,14 @@ Result<std::string> join_chain(Peer& peer, const Invocation& invocation) {
                 id, joined.error().text);
 }
 
-Result<std::string> join_chain_by_snapshot(Peer& peer, const Invocation& invocation) {
+Result<std::string> join_chain_by_snapshot(Peer& peer, const Invocation& invocation,
+                                           const std::optional<SnapshotJoin::Hashes>& expected) {
   const std::string& directory = invocation.input.args[1];
   if (directory.empty()) return reject("Cannot join the channel, no snapshot directory provided");
   if (const auto may = check_local(peer, invocation, Role::admin); !may)
     return reject("access denied for [JoinChainBySnapshot]: [{}]", may.error().text);
-  if (const auto started = peer.snapshot_join().start(directory); !started) return reject("{}", started.error().text);
+  if (const auto started = peer.snapshot_join().start(directory, expected); !started)
+    return reject("{}", started.error().text);
   return "";
 }
 
@@ -110,7 +112,10 @@ Result<std::string> call_cscc(Peer& peer, const Invocation& invocation) {
                   invocation.proposal->spec->id.value_or(ChaincodeId()).name);
   const std::string& function = args[0];
   if (function == "JoinChain") return join_chain(peer, invocation);
-  if (function == "JoinChainBySnapshot") return join_chain_by_snapshot(peer, invocation);
+  if (function == "JoinChainBySnapshot") return join_chain_by_snapshot(peer, invocation, std::nullopt);
+  // This is not an argument of Fabric's function, which a peer that does not know it would ignore.
+  if (function == "JoinChainByVerifiedSnapshot" && args.size() == 4)
+    return join_chain_by_snapshot(peer, invocation, SnapshotJoin::Hashes{args[2], args[3]});
   if (function == "GetChannels" || function == "JoinBySnapshotStatus") {
     if (const auto may = check_local(peer, invocation, function == "GetChannels" ? Role::member : Role::admin); !may)
       return reject("access denied for [{}]: {}", function, may.error().text);

@@ -11,7 +11,10 @@ namespace {
 
 bool may_deliver(const Scope& scope, std::uint64_t block, const ChannelState& state, const IdentityPtr& client,
                  RowReader& reader) {
-  if (scope.collection.starts_with(kImplicitCollection)) return state.definitions->find(scope) != nullptr;
+  if (scope.collection.starts_with(kImplicitCollection)) {  // Fabric delivers it to any reader of the channel.
+    const Collection* const implicit = state.definitions->find(scope);
+    return implicit != nullptr && implicit->admits(client);
+  }
   const auto collection = collection_at(scope, block, *state.config, reader);
   if (!collection) return false;
   const std::uint64_t age = state.view->head.height - 1 - block;

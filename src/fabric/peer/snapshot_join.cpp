@@ -5,6 +5,8 @@
 #include <algorithm>
 #include <filesystem>
 
+#include "base/hex.hpp"
+#include "base/lower_case.hpp"
 #include "base/text_encoding.hpp"
 #include "fabric/snapshot/import.hpp"
 #include "fabric/snapshot/join_progress.hpp"
@@ -23,10 +25,14 @@ SnapshotJoin::SnapshotJoin(PeerContext& context, OpenChannel open)
   discard_store();
 }
 
-Result<void> SnapshotJoin::start(const std::string& directory) {
+Result<void> SnapshotJoin::start(const std::string& directory, const std::optional<Hashes>& expected) {
   if (!directory_.empty())
     return fail(Code::in_use, "a ledger is being created from a snapshot at {}; try again when it is done", directory_);
   auto metadata = TRY(read_snapshot_metadata(directory));
+  if (expected && (in_lower_case(expected->snapshot) != snapshot_hash(metadata) ||
+                   in_lower_case(expected->commit) != to_hex(as_bytes(metadata.commit_hash))))
+    return fail(Code::refused, "the snapshot in {} does not have the expected snapshot hash and commit hash",
+                printable(directory));
   if (std::ranges::count(channels_in(context_.folder), metadata.channel_id) > 0)
     return fail(Code::in_use, "ledger [{}] already exists with state [ACTIVE]", metadata.channel_id);
   directory_ = directory;

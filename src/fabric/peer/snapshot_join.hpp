@@ -19,8 +19,14 @@ class SnapshotJoin {
   SnapshotJoin(PeerContext& context, OpenChannel open);
   ~SnapshotJoin() { stop_.request_stop(); }
 
-  // Checks the snapshot's metadata and starts the job. Errors: in_use, and those of read_snapshot_metadata().
-  Result<void> start(const std::string& directory);
+  // In hex. The snapshot hash does not cover the commit hash.
+  struct Hashes {
+    std::string snapshot, commit;
+  };
+
+  // Checks the snapshot's metadata and starts the job. Errors: in_use, refused (the hashes are not the expected ones),
+  // and those of read_snapshot_metadata().
+  Result<void> start(const std::string& directory, const std::optional<Hashes>& expected);
 
   JoinBySnapshotStatus status() const { return {!directory_.empty(), directory_}; }
   bool is_joining(const std::string& channel_id) const { return !directory_.empty() && channel_id == channel_id_; }

@@ -38,12 +38,10 @@ function invokeWithPseudonyms(place, org2, eve) {
 
 function traceFiles(place) {
   const { certificate } = takePseudonym(place.path('ann/pseudonyms')), trace = ['ca', 'trace', place.write('ann.pem', certificate)];
-  const unverified = place.attempt([...trace, '--auditor-key', 'auditor.key']);
-  assert.equal(unverified.stdout, 'ann\n');
-  assert.match(unverified.stderr, /^warning: anyone can forge/);
+  place.fails(/with --ca-cert/, [...trace, '--auditor-key', 'auditor.key']);
   place.fails(/did not issue/, [...trace, '--auditor-key', 'auditor.key', '--ca-cert', 'dev/organizations/fabric-ca/org2/ca-cert.pem']);
   openssl('genrsa', '-out', place.path('other.key'), '2048');
-  place.fails(/another auditor's key/, [...trace, '--auditor-key', 'other.key']);
+  place.fails(/another auditor's key/, [...trace, '--auditor-key', 'other.key', '--ca-cert', 'dev/organizations/fabric-ca/org1/ca-cert.pem']);
   // A peer takes the first PEM block, whatever its label, and OpenSSL takes the first that is labelled CERTIFICATE.
   place.write('both.pem', read(place.dir, 'bob.pem').replaceAll('CERTIFICATE', 'NOTE') + certificate);
   place.fails(/more than one certificate/, ['ca', 'trace', 'both.pem', ...kAsAuditor]);

@@ -28,6 +28,8 @@ const kDefinition = {
 const filesIn = directory => Object.fromEntries(readdirSync(directory).map(name => [name, readFileSync(join(directory, name))]));
 const rejection = pattern => ({ stdout, stderr }) => assert.match(stdout + stderr, pattern) ?? true;
 
+const joinArgs = one => ['join-snapshot', one.directory, '--snapshot-hash', one.snapshot_hash, '--commit-hash', one.commit_hash];
+
 class SnapshotTest {
   constructor(chain, network) { Object.assign(this, { chain, network }); }
 
@@ -73,19 +75,21 @@ class SnapshotTest {
     return taken[0];
   }
 
-  async rejoin({ directory }) {
-    const { channel } = this.network;
-    await assert.rejects(this.command(1, 'join-snapshot', directory), rejection(/already exists/));
+  async rejoin(snapshot) {
+    const { channel } = this.network, joinWith = changes => this.command(1, ...joinArgs({ ...snapshot, ...changes })), { directory } = snapshot;
+    await assert.rejects(joinWith(), rejection(/already exists/));
     await assert.rejects(this.command(1, 'leave', channel), rejection(/stop it first/));
     this.chain.run('chain', 'stop', this.node(1));
     rmSync((await this.command(1, 'leave', channel)).database, { recursive: true });
     this.chain.start();
+    await assert.rejects(this.command(1, 'join-snapshot', directory), rejection(/pass --snapshot-hash/));
+    for (const name of ['snapshot_hash', 'commit_hash']) await assert.rejects(joinWith({ [name]: '0'.repeat(64) }), rejection(/does not have the expected/));
     const damaged = join(this.chain.dir, 'damaged');
     cpSync(directory, damaged, { recursive: true });
     appendFileSync(join(damaged, 'txids.data'), 'x');
-    await assert.rejects(this.command(1, 'join-snapshot', damaged), rejection(/hanse doctor/));
+    await assert.rejects(joinWith({ directory: damaged }), rejection(/hanse doctor/));
     await until('the node names the file', kWithinMs, async () => (await (await fetch(`${this.chain.console(1)}/problems`)).text()).includes('txids.data does not match'));
-    assert.deepEqual(await this.command(1, 'join-snapshot', directory), { channel });
+    assert.deepEqual(await joinWith(), { channel });
     await waitUntilReady(this.chain, 1);
   }
 
@@ -157,13 +161,13 @@ class SnapshotTest {
     const { chain, network: { channel } } = this, archive = join(chain.dir, 'shown-archive');
     const expectBar = (pattern, ...args) => expectProgress(pattern, 'channel', ...args, '--dir', this.node(1));
     await expectBar(/writing the snapshot/, 'snapshot', channel);
-    const { directory } = (await this.snapshot(1, '--list')).completed.at(-1);
+    const snapshot = (await this.snapshot(1, '--list')).completed.at(-1);
     chain.run('chain', 'stop', this.node(1));
     await expectBar(/archiving \[=+] 100%[^]*verifying \[=+] 100%/, 'archive', channel, archive);
     await expectBar(/restoring \S+ \[=+] 100%/, 'unarchive', channel, archive);
     await this.command(1, 'leave', channel);
     chain.start();
-    await expectBar(/joining|verifying|importing/, 'join-snapshot', directory);
+    await expectBar(/joining|verifying|importing/, ...joinArgs(snapshot));
   }
 }
 

@@ -58,7 +58,7 @@ const certificateAuthority = {
       identities: (await client.newIdentityService().getAll(admin)).result,
       affiliations: (await client.newAffiliationService().getAll(admin)).result,
       certificates: (await client.newCertificateService().getCertificates({}, admin)).result,
-      pseudonymOwner: ['--dir ca', '--auditor-key auditor.key'].map(option => json(`ca trace pseudonym.crt ${option}`)),
+      pseudonymOwner: ['--dir ca', '--auditor-key auditor.key --ca-cert ca/ca-cert.pem'].map(option => json(`ca trace pseudonym.crt ${option}`)),
     };
   }),
   resume: () => withCa(async client => {
@@ -115,7 +115,7 @@ const channel = {
     run('chain stop chain/node1');
     onNode(1, 'leave mychannel');
     run('chain start chain');
-    onNode(1, `join-snapshot ${snapshot.directory}`);
+    onNode(1, `join-snapshot ${snapshot.directory} --snapshot-hash ${snapshot.snapshot_hash} --commit-hash ${snapshot.commit_hash}`);
     await withChaincode(3, async network => {
       await until('the peer has the state of the snapshot', kTimeoutMs, async () =>
         (await network.read(1, [['get', 'kept'], ['get', 'price', 'pair']])).join() === '{"size":1},17');

@@ -62,8 +62,8 @@ Result<std::string> read_creator(const std::string& file, const std::string& tx_
 Result<std::string> trace_certificate(const TraceOptions& options) {
   if (options.folder.empty() == options.auditor_key_file.empty())
     return fail(Code::bad_request, "give either --dir or --auditor-key");
-  if (!options.tx_id.empty() && options.folder.empty() && options.issuer_file.empty())
-    return fail(Code::bad_request, "give the certificate of the creator's CA with --ca-cert");
+  if (options.folder.empty() && options.issuer_file.empty())
+    return fail(Code::bad_request, "give the certificate of the pseudonym's CA with --ca-cert; take it from the channel's configuration");
   const auto certificate = TRY(options.tx_id.empty() ? read_unambiguous_certificate(options.file)
                                                      : read_creator(options.file, in_lower_case(options.tx_id)));
   if (!options.folder.empty()) {
@@ -72,7 +72,6 @@ Result<std::string> trace_certificate(const TraceOptions& options) {
     return trace_as_authority(certificate, authority);
   }
   const auto key = TRY(read_open_key_file(options.auditor_key_file));
-  if (options.issuer_file.empty()) return trace_as_auditor(certificate, key, std::nullopt);
   const auto issuer = TRY(read_pem_file(options.issuer_file));
   return trace_as_auditor(certificate, key, issuer);
 }

@@ -11,9 +11,9 @@ namespace hanse::fabric::ca {
 
 struct TraceOptions {
   std::string file;                      // A PEM certificate or, with `tx_id`, a block.
-  std::string tx_id;                     // If it is set, so must be `folder` or `issuer_file`.
+  std::string tx_id;
   std::string folder, auditor_key_file;  // Exactly one of these is set.
-  std::string issuer_file;               // The CA's certificate. Without it, an auditor's result proves nothing.
+  std::string issuer_file;               // The CA's certificate. It is required with `auditor_key_file`.
 };
 
 // Returns the ID of the certificate's owner, or of the transaction's creator.
