@@ -40,8 +40,8 @@ Call lifecycle(const std::string& channel_id, const char* function, std::string 
 // Returns nothing if the chaincode is not defined.
 Result<std::optional<DefinitionArgs>> query_definition(LocalNetwork& network, const LocalNode& peer,
                                                        const ChaincodePlan& plan) {
-  const auto answer =
-      network.query_peer(peer, lifecycle(plan.channel_id, "QueryChaincodeDefinition", encode(DefinitionName{plan.name})));
+  const auto answer = network.query_peer(
+      peer, lifecycle(plan.channel_id, "QueryChaincodeDefinition", encode(DefinitionName{plan.name})));
   if (!answer && answer.error().code == Code::not_found) return std::nullopt;
   const auto found = TRY(answer ? decode<QueriedDefinition<Approvals>>(*answer) : pass(answer));
   return DefinitionArgs{found.sequence,

@@ -197,7 +197,7 @@ void add_ca_trace(cli::Commands& commands, cli::Command& noun) {
   cli::Option* folder = app.add_option("--dir", options->folder, "look up the owner in this CA directory");
   app.add_option("--auditor-key", options->auditor_key_file, "auditor's private key, used to decrypt the owner's ID")
       ->excludes(folder);
-  app.add_option("--ca-cert", options->issuer_file, "certificate of the CA that issued the pseudonym; required with --auditor-key")
+  app.add_option("--ca-cert", options->issuer_file, "certificate of the pseudonym's CA; required with --auditor-key")
       ->excludes(folder);
 }
 

@@ -77,7 +77,9 @@ TEST(CaEnrollment, OnlyNodesGetTheHostNamesThatTheyRequest) {
     const bool is_node = type == "peer" || type == "orderer";
     const std::string id = type + ".example.com";
     ca.add(id, Json{{"type", type}}.dump().c_str());
-    const auto hosts_for = [&](const Json& body) { return x509::hosts_of(ca.enroll(id, "pw", body).certificate).value(); };
+    const auto hosts_for = [&](const Json& body) {
+      return x509::hosts_of(ca.enroll(id, "pw", body).certificate).value();
+    };
     EXPECT_EQ(ca.send(ca.enrollment(id, "pw", {{"profile", "tls"}, {"hosts", wanted}})).status, is_node ? 201 : 400);
     EXPECT_EQ(hosts_for({{"hosts", wanted}}), is_node ? wanted : none);
     if (!is_node) EXPECT_EQ(hosts_for({{"profile", "tls"}}), none) << "the ID must not count as a host name";

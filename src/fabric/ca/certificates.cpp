@@ -48,8 +48,8 @@ Result<CertificateIds> revoke_identity(Call& call, const std::string& id, std::i
   return call.registry.revoke_certificates_of(id, reason, call.now_s);
 }
 
-Result<std::string> sign_revocations(const Settings& settings, const Issuer& issuer, std::vector<Revocation> revocations,
-                                     std::int64_t now_s) {
+Result<std::string> sign_revocations(const Settings& settings, const Issuer& issuer,
+                                     std::vector<Revocation> revocations, std::int64_t now_s) {
   // The true time would link a pseudonym to its owner's other certificates. Fabric ignores this field.
   for (Revocation& one : revocations)
     if (one.is_pseudonym) one.revoked_s = now_s;

@@ -42,7 +42,8 @@ Result<std::vector<x509::AlternativeName>> select_names(const Call& call, const 
   const auto requested = call.body.has("hosts") ? TRY(parse_hosts(hosts)) : request.hosts;
   std::vector<x509::AlternativeName> names;
   for (const x509::AlternativeName& name : requested) {
-    if ((name.kind != GEN_DNS && name.kind != GEN_IPADD) || may_use_host(call.caller, name.value)) names.push_back(name);
+    if ((name.kind != GEN_DNS && name.kind != GEN_IPADD) || may_use_host(call.caller, name.value))
+      names.push_back(name);
     else if (profile == Profile::tls && call.body.has("hosts"))
       return reject(kBadRequestField,
                     "'{}' cannot have the host name {}. For a TLS client certificate, pass --csr.hosts ''. For a "
@@ -50,7 +51,8 @@ Result<std::vector<x509::AlternativeName>> select_names(const Call& call, const 
                     call.caller.id, name.value, kHosts);
   }
   // Without a DNS name, OpenSSL and Node.js would accept the common name as a host name.
-  if (!may_use_host(call.caller, call.caller.id) && std::ranges::count(names, GEN_DNS, &x509::AlternativeName::kind) == 0)
+  if (!may_use_host(call.caller, call.caller.id) &&
+      std::ranges::count(names, GEN_DNS, &x509::AlternativeName::kind) == 0)
     names.push_back({GEN_DNS, "no-host.invalid"});
   return names;
 }

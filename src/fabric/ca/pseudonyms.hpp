@@ -13,8 +13,8 @@ Result<x509::Pkey> load_auditor_key(const std::string& file);
 
 // These take PEM texts, and return the owner's id. Errors: bad_certificate, bad_key, not_found.
 Result<std::string> trace_as_authority(std::string_view certificate, Authority& authority);
-// Checks that the first certificate in `issuer` signed the certificate, because anyone can copy the encrypted owner from
-// a pseudonym into a certificate of their own.
+// Checks that the first certificate in `issuer` signed the certificate, because anyone can copy the encrypted owner
+// from a pseudonym into a certificate of their own.
 Result<std::string> trace_as_auditor(std::string_view certificate, std::string_view private_key,
                                      std::string_view issuer);
 

@@ -199,8 +199,9 @@ Result<void> check_may_set(const Identity& registrar, const Attributes& changes,
 
 Result<void> check_may_set_secret(const Identity& registrar, const Identity& other) {
   for (const Attribute& one : other.attributes) {
-    const bool is_power = one.name == kIntermediateCa ? parse_flag(one.value).value_or(false)
-                                                      : (one.name == kRoles || one.name == kHosts) && !one.value.empty();
+    const bool is_power = one.name == kIntermediateCa
+                              ? parse_flag(one.value).value_or(false)
+                              : (one.name == kRoles || one.name == kHosts) && !one.value.empty();
     if (is_power) TRY(check_may_grant(registrar, one, other.attributes));
   }
   return {};

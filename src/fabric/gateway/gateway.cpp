@@ -176,7 +176,8 @@ void Gateway::chaincode_events(const GrpcStreamPtr& stream, const SignedRequest&
                                                                   : channel.height();
               const ServiceContext& service = peer_.context().service;
               EventFeed events{channel, *stream, channel.config(), asked, first, service.signatures.revoked()};
-              feed(service.loop, stream, channel, [events = std::move(events)]() mutable { return events.send_next(); });
+              feed(service.loop, stream, channel,
+                   [events = std::move(events)]() mutable { return events.send_next(); });
             });
 }
 

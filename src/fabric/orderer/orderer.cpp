@@ -108,7 +108,8 @@ Result<void> Orderer::check_administrator(const net::TlsPeer& client) const {
   if (context_.service.signatures.revoked().contains(msp_id, client.issuer, client.serial))
     return fail(Code::refused, "the certificate of {} has been revoked", client.subject);
   if (tls_key_of(client) == context_.keys.tls.identity().key_id || is_administrator_subject(client.subject)) return {};
-  return fail(Code::refused, "{} is not an administrator; use a certificate with OU=admin, or this orderer's TLS certificate",
+  return fail(Code::refused,
+              "{} is not an administrator; use a certificate with OU=admin, or this orderer's TLS certificate",
               client.subject);
 }
 

@@ -48,7 +48,8 @@ std::vector<port::Problem> RevocationWatch::problems() const {
 }
 
 RevocationWatch::FileVersions RevocationWatch::list_files() const {
-  std::set<fs::path> paths{record_file_in(node_folder_), fs::path(node_folder_) / ca::kLinkInNode / ca::kRevocationFile};
+  std::set<fs::path> paths{record_file_in(node_folder_),
+                           fs::path(node_folder_) / ca::kLinkInNode / ca::kRevocationFile};
   for (const std::string& folder : msp_folders_) paths.merge(msp_files_in(fs::path(folder) / "crls"));
   FileVersions files;
   for (const fs::path& path : paths) {
@@ -73,7 +74,7 @@ void RevocationWatch::read_sources() {
       if (const Msp* msp = config->msps->find(msp_id))
         for (const std::string& pem : msp->config().revocation_lists)
           std::ignore = add_lists(pem);  // The MSP has parsed it already.
-  std::set<std::string> checked;  // The peer and the orderer each have a configuration of a channel.
+  std::set<std::string> checked;         // The peer and the orderer each have a configuration of a channel.
   for (const ConfigPtr& config : configs_)
     if (checked.insert(config->id).second) check_channel(*config);
 }

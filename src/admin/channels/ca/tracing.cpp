@@ -63,7 +63,8 @@ Result<std::string> trace_certificate(const TraceOptions& options) {
   if (options.folder.empty() == options.auditor_key_file.empty())
     return fail(Code::bad_request, "give either --dir or --auditor-key");
   if (options.folder.empty() && options.issuer_file.empty())
-    return fail(Code::bad_request, "give the certificate of the pseudonym's CA with --ca-cert; take it from the channel's configuration");
+    return fail(Code::bad_request,
+                "give the certificate of the pseudonym's CA with --ca-cert; take it from the channel's configuration");
   const auto certificate = TRY(options.tx_id.empty() ? read_unambiguous_certificate(options.file)
                                                      : read_creator(options.file, in_lower_case(options.tx_id)));
   if (!options.folder.empty()) {
