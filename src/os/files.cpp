@@ -3,11 +3,13 @@
 #include "os/files.hpp"
 
 #include <fcntl.h>
+#include <sys/stat.h>
 #include <unistd.h>
 
 #include <cerrno>
 #include <cstring>
 #include <filesystem>
+#include <tuple>
 
 #include "base/text_encoding.hpp"
 #include "os/file_descriptor.hpp"
@@ -23,6 +25,13 @@ bool write_all(int descriptor, std::string_view text) {
     text.remove_prefix(static_cast<std::size_t>(written));
   }
   return true;
+}
+
+// The umask makes every file private, so a node could not read one that root has written into its directory.
+void give_to_owner_of(const std::string& directory, int descriptor) {
+  struct stat owner{};
+  if (::geteuid() == 0 && ::stat(directory.c_str(), &owner) == 0 && owner.st_uid != 0)
+    std::ignore = ::fchown(descriptor, owner.st_uid, owner.st_gid);  // A node reports a file that it cannot read.
 }
 
 }  // namespace
@@ -50,11 +59,13 @@ Result<std::string> read_text_file(const std::string& path) {
 }
 
 Result<void> write_small_file(const std::string& path, std::string_view text, unsigned mode, bool durable) {
+  const std::string folder = std::filesystem::path(path).parent_path() / ".";
   const std::string temporary = fmt::format("{}.{}.new", path, ::getpid());
   ::unlink(temporary.c_str());  // A killed process with the same pid may have left it.
   {
     const auto file = FileDescriptor::open(temporary, O_WRONLY | O_CREAT | O_EXCL, mode);
     if (!file) return fail(Code::io, "cannot create {}: {}", temporary, std::strerror(errno));
+    if ((mode & S_IROTH) != 0) give_to_owner_of(folder, file.get());
     if (!write_all(file.get(), text) || (durable && ::fsync(file.get()) != 0)) {
       const int reason = errno;
       ::unlink(temporary.c_str());
@@ -67,8 +78,7 @@ Result<void> write_small_file(const std::string& path, std::string_view text, un
     return fail(Code::io, "cannot replace {}: {}", path, std::strerror(reason));
   }
   if (!durable) return {};
-  const std::string folder = std::filesystem::path(path).parent_path().string();
-  const auto parent = FileDescriptor::open(folder.empty() ? "." : folder, O_RDONLY | O_DIRECTORY);
+  const auto parent = FileDescriptor::open(folder, O_RDONLY | O_DIRECTORY);
   if (!parent || ::fsync(parent.get()) != 0)
     return fail(Code::io, "cannot sync the directory of {}: {}", path, std::strerror(errno));
   return {};

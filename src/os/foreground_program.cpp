@@ -7,6 +7,8 @@
 
 #include <csignal>
 
+#include "os/private_files.hpp"
+
 namespace hanse {
 
 Result<void> ForegroundProgram::start(const std::vector<std::string>& argv,
@@ -18,6 +20,7 @@ Result<void> ForegroundProgram::start(const std::vector<std::string>& argv,
   }
   for (const auto& [name, value] : variables)
     if (!value.empty()) environment.push_back(fmt::format("{}={}", name, value));
+  const SharedFiles shared;  // The program is the user's own, so it gets the user's umask.
   const auto child = spawn_process({.argv = argv, .environment = std::move(environment)});
   if (!child) return fail(child.error(), "cannot run {}: {}", argv.front(), child.error().text);
   child_ = *child;

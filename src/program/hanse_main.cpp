@@ -5,6 +5,7 @@
 #include "cli/command.hpp"
 #include "computing/trace_process/serve.hpp"
 #include "keys/device/pkcs11_pin.hpp"
+#include "os/private_files.hpp"
 
 // The libldap of RHEL 9, which its libpq needs, imports this function only to recognise MD2. With this definition it
 // also loads alongside an OpenSSL that was built without MD2, as most others are.
@@ -13,6 +14,7 @@ extern "C" [[gnu::visibility("default")]] const void* EVP_md2() { return nullptr
 
 int main(int argc, char** argv) {
   using namespace hanse::cli;
+  hanse::restrict_new_files();
   if (argc == 2 && argv[1] == hanse::trace_process::kArgument) return hanse::trace_process::serve();
   Commands commands;
   // A node would keep the options and the code of all other commands in memory for its life.

@@ -14,6 +14,7 @@
 #include "base/utc_time.hpp"
 #include "keys/key_file.hpp"
 #include "os/files.hpp"
+#include "os/private_files.hpp"
 #include "protocol/chain_name.hpp"
 
 namespace hanse::admin {
@@ -103,8 +104,10 @@ Result<void> write_chain(ChainPlan plan, const std::string& folder) {
   assign_random_chain_ids(plan);
   const bool is_durable = plan.storage != node::StorageEngine::memory;
   if (is_durable) TRY(check_issuing_clock(folder, wall_clock_ms()));
-  return node::write_folder(folder, is_durable,
-                            [&](node::FolderWriter& writer) { return write_chain_files(writer, plan); });
+  return node::write_folder(folder, is_durable, [&](node::FolderWriter& writer) -> Result<void> {
+    TRY(make_shared_directory(writer.root()));  // Its nodes may run as other users.
+    return write_chain_files(writer, plan);
+  });
 }
 
 }  // namespace hanse::admin

@@ -17,6 +17,7 @@
 #include "node/config/paths.hpp"
 #include "node/journal/change_journal.hpp"
 #include "os/files.hpp"
+#include "os/private_files.hpp"
 
 namespace hanse::admin {
 namespace {
@@ -121,6 +122,7 @@ Result<void> write_organisation(const std::string& folder, const std::string& na
   TRY(check_organisation_name(name));
   TRY(check_issuing_clock(folder, wall_clock_ms()));
   return node::write_folder(folder, true, [&](node::FolderWriter& writer) -> Result<void> {
+    TRY(make_shared_directory(writer.root()));  // Its nodes may run as other users.
     TRY(write_authority(writer, name + "-ca", x509::Validity::days(kCertificateDays), std::ranges::max(suites)));
     for (const Suite suite : suites) writer.file(governor_file(suite), to_pem(KeyPair::generate(suite)), kSecretMode);
     return {};

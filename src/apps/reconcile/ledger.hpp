@@ -17,7 +17,6 @@ struct LedgerDescription {
   // The node that serves proofs. `url` is empty for archives and channels, and `group` is empty for a Web3 port.
   net::ServerUrl url;
   std::string group;
-  bool has_decrypted_amounts = false;  // Reports must then be kept from other users.
 };
 
 // Block times in milliseconds since 1970. An absent bound is the start or the current end of the ledger.

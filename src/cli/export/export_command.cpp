@@ -7,6 +7,7 @@
 #include "apps/export/service/daemon.hpp"
 #include "cli/client/rpc_options.hpp"
 #include "cli/export/export_output.hpp"
+#include "os/private_files.hpp"
 
 namespace hanse::cli {
 namespace {
@@ -35,6 +36,8 @@ exporter::RunOptions export_run_options(const ExportArguments& arguments) {
 
 Result<Answer> export_run(const exporter::ExportConfig& config, const ExportArguments& arguments, Format format) {
   const exporter::RunOptions options = export_run_options(arguments);
+  std::optional<SharedFiles> shared;  // The packaged service asks for this with its umask.
+  if (shares_only_with_group()) shared.emplace();
   const Log log = TRY(Log::open({})).with("export");
   log.info("exporting {} to {}", config.source.description, config.sink.description);
   ExportProgress progress(log, options.last_block);

@@ -6,7 +6,6 @@
 #include <chrono>
 #include <filesystem>
 
-#include "apps/export/service/auditor_keys.hpp"
 #include "apps/export/service/reconcile_ledger.hpp"
 #include "apps/reconcile/preview.hpp"
 #include "apps/reconcile/reconcile.hpp"
@@ -70,7 +69,6 @@ Result<Answer> run_reconcile(const ReconcileOptions& options) {
   const auto ledger = TRY(exporter::open_ledger(config, directory, options.node));
   if (options.lists_tables) return Answer{reconcile::to_text(ledger->tables()), reconcile::to_json(ledger->tables())};
 
-  if (ledger->description().has_decrypted_amounts) exporter::restrict_new_files();
   reconcile::Request request = options.request;
   request.file = options.files.front();
   request.more_files.assign(options.files.begin() + 1, options.files.end());

@@ -6,6 +6,7 @@
 #include "base/text_encoding.hpp"
 #include "node/journal/folder_writer.hpp"
 #include "os/files.hpp"
+#include "os/private_files.hpp"
 
 namespace hanse::projects {
 namespace {
@@ -74,6 +75,7 @@ Result<void> replace_build(const fs::path& directory, const BuildRecord& old, Bu
   for (const auto& [name, hash] : old.file_hashes)
     if (!files.contains(name) && !name.contains('/') && has_hash(directory / name, hash))
       fs::remove(directory / name, ignored);
+  const SharedFiles shared;  // Artifacts are part of a project.
   // The record comes first, so that the next build recognises the files of an interrupted one.
   node::FolderWriter writer(directory, false);
   writer.file(kBuildRecord, pretty(record), kPublicMode);

@@ -12,6 +12,7 @@
 #include "node/journal/folder_writer.hpp"
 #include "os/files.hpp"
 #include "os/own_program.hpp"
+#include "os/private_files.hpp"
 #include "solidity/sources.hpp"
 
 namespace hanse::projects {
@@ -45,6 +46,7 @@ Result<void> write_tree(const std::string& directory, const FileTree& files) {
   if (error && error != std::errc::no_such_file_or_directory)
     return fail(Code::io, "cannot use {}: {}", directory, error.message());
   constexpr unsigned kExecutableMode = 0755;
+  const SharedFiles shared;  // Containers and web servers read a project as other users.
   node::FolderWriter writer(directory, false);
   for (const auto& [name, text] : files)
     writer.file(name, text, text.starts_with("#!/") ? kExecutableMode : kPublicMode);

@@ -6,12 +6,16 @@
 #include <csignal>
 
 #include "access/site/service.hpp"
+#include "node/config/group_status.hpp"
+#include "node/config/paths.hpp"
 #include "node/config/service_config.hpp"
 #include "node/executors/executor_service.hpp"
 #include "node/journal/change_journal.hpp"
 #include "node/revocation/revocation_record.hpp"
 #include "node/settings/running_settings.hpp"
+#include "node/stores/channel_stores.hpp"
 #include "node/stores/folder_access.hpp"
+#include "os/private_files.hpp"
 #include "os/sd_notify.hpp"
 #include "server/lock/node_lock.hpp"
 #include "server/process/node_process.hpp"
@@ -119,6 +123,18 @@ Result<bool> run_once(const site::ServiceConfig& config, const StopSignals& stop
   return serve_until_stopped(stop, lock, notify, reload, poll);
 }
 
+// An operator or an earlier release may have created these. A database may be on another volume.
+template <class Config>
+void restrict_directories(const Config& config, const Notify& notify) {
+  std::vector<std::string> paths{config.folder};
+  if constexpr (std::is_same_v<Config, NodeConfig>) {
+    paths.insert(paths.end(), {ChannelFiles{config.folder}.data_folder(), console_folder(config.folder)});
+    for (const GroupFolder& group : config.groups) paths.insert(paths.end(), {folder_of(group), group.data_folder});
+  }
+  for (const std::string& path : paths)
+    if (const auto restricted = restrict_directory(path); !restricted) notify("warning: " + restricted.error().text);
+}
+
 template <class Config>
 Result<void> run_folder(Result<Config> config, const std::string& folder, const auto& check_may_start,
                         const Notify& notify) {
@@ -126,6 +142,7 @@ Result<void> run_folder(Result<Config> config, const std::string& folder, const 
   const StopSignals stop(true);  // before the lock, which invites SIGHUP
   auto lock = NodeLock::take(config->folder);
   if (!lock) return std::unexpected(explain(lock.error(), folder));
+  restrict_directories(*config, notify);
   allow_open_files();
   std::signal(SIGPIPE, SIG_IGN);  // a closed connection must not kill the process
   if (const auto allowed = check_may_start(*config); !allowed) return std::unexpected(explain(allowed.error(), folder));

@@ -14,6 +14,7 @@
 #include "node/config/paths.hpp"
 #include "node/journal/staged_files.hpp"
 #include "os/files.hpp"
+#include "os/private_files.hpp"
 
 namespace hanse::deploy {
 namespace {
@@ -138,6 +139,7 @@ Result<MonitoringFiles> write_monitoring_files(const Deployment& deployment, con
               {"hanse-alerts.yaml", alerts},
               {"grafana/dashboards/hanse/hanse.json", dashboard}};
   files.insert(editable.begin(), editable.end());
+  const SharedFiles shared;  // Prometheus and Grafana run as other users.
   for (const auto& [name, text] : files) {
     const std::string path = std::filesystem::path(directory) / name;
     const bool is_kept = editable.contains(name) && node::path_exists(path);

@@ -2,8 +2,6 @@
 // Copyright the Hanse authors
 #include "apps/export/service/auditor_keys.hpp"
 
-#include <sys/stat.h>
-
 #include <atomic>
 #include <filesystem>
 #include <thread>
@@ -11,6 +9,7 @@
 #include "base/cores.hpp"
 #include "base/text_encoding.hpp"
 #include "client/confidential/key_file.hpp"
+#include "os/private_files.hpp"
 
 namespace hanse::exporter {
 namespace {
@@ -102,7 +101,5 @@ Result<void> prepare_decryption(const ExportConfig& config) {
     if (token.decrypt) TRY(token.decrypt({}));
   return {};
 }
-
-void restrict_new_files() { ::umask(S_IRWXG | S_IRWXO); }
 
 }  // namespace hanse::exporter

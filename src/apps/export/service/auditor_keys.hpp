@@ -16,7 +16,4 @@ Decrypt make_decrypt(const TokenOptions& token);
 // cannot be opened, or if other users can access the destination's existing files.
 Result<void> prepare_decryption(const ExportConfig& config);
 
-// Makes the files that this process creates from now on accessible only to their owner.
-void restrict_new_files();
-
 }  // namespace hanse::exporter

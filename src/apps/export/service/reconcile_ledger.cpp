@@ -95,7 +95,6 @@ class ExportLedger final : public reconcile::Ledger {
   reconcile::LedgerDescription description() const override {
     reconcile::LedgerDescription description;
     description.name = sink_ ? config_.sink.description : config_.source.description;
-    description.has_decrypted_amounts = config_.source.mapping.has_keys();
     description.genesis = to_hex0x(ledger_.genesis);
     if (const auto& group = config_.source.group; group && group->archive.empty()) {
       description.url = group->server();
