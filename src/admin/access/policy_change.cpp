@@ -182,12 +182,15 @@ void report_unapplied_settings(const PolicyHolders& holders, bool is_reload, Pol
 void resume_policy_change(const fs::path& base, const node::JournalRecord& record, CertificateReport& report) {
   report.done.push_back("finished the interrupted command: " + record.operation);
   CertificateReport unused;
+  CommandAudit audit(report);
   for (const std::string& relative : record.state) {
     const std::string folder = (base / relative).lexically_normal();
-    audit_command(folder, {.action = record.operation, .detail = "finished after an interruption"}, report);
+    std::ignore = audit.begin(folder, {.action = record.operation, .detail = "finished after an interruption"},
+                              IfUnrecorded::warn);
     sync_standby(folder, unused);
     reload_process(process_at(folder, role_of_folder(folder)), unused);
   }
+  audit.finish();
   std::ranges::move(unused.next, std::back_inserter(report.next));
 }
 
@@ -253,12 +256,21 @@ Result<PolicyReport> run_policy_change(const PolicyCommand& command, const Polic
   std::vector<std::string> changed;
   changed.reserve(plan.summaries.size());
   for (const auto& entry : plan.summaries) changed.push_back(fs::path(entry.first).lexically_proximate(base));
-  TRY(journal.commit(operation, std::move(changed), plan.files, [&plan] { return check_staged_policies(plan); }));
+  // A reload changes no file, and it is how an operator tells a node what to do while its log is failing.
+  const bool is_urgent = is_revocation || plan.revokes || command.verb == "reload";
+  CommandAudit audit(plan.report);
+  const auto validate_and_record = [&]() -> Result<void> {
+    TRY(check_staged_policies(plan));
+    for (const auto& [folder, summary] : plan.summaries)
+      TRY(audit.begin(folder, {.action = action, .target = command.client, .detail = summary},
+                      is_urgent ? IfUnrecorded::warn : IfUnrecorded::refuse));
+    return {};
+  };
+  TRY(journal.commit(operation, std::move(changed), plan.files, validate_and_record));
+  audit.finish();
 
   PolicyReport report{
       .steps = std::move(plan.report), .is_complete = plan.is_complete, .warnings = std::move(plan.warnings)};
-  for (const auto& [folder, summary] : plan.summaries)
-    audit_command(folder, {.action = action, .target = command.client, .detail = summary}, report.steps);
   PolicyRollout rollout;
   rollout.is_revocation = is_revocation;
   for (const PolicyHolder& holder : holders)

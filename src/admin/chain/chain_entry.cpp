@@ -259,8 +259,11 @@ Result<CertificateReport> trust(const std::string& folder, const NodeRequest& ne
 
 Result<CertificateReport> distrust(const std::string& folder, const std::string& organisation,
                                    const std::vector<std::string>& addresses, Risks accepted) {
-  const PkiChange command{
-      .folder = folder, .operation = "org distrust " + organisation, .runs_once = true, .accepted = accepted};
+  const PkiChange command{.folder = folder,
+                          .operation = "org distrust " + organisation,
+                          .runs_once = true,
+                          .accepted = accepted,
+                          .expels = true};
   return run_pki_change(command, std::bind_front(plan_org_distrust, folder, organisation, addresses));
 }
 

@@ -352,15 +352,17 @@ Result<KeyReplacement> replace_node_keys(const KeyReplacementRequest& request) {
                 [&](const LocalNode& one) { return std::filesystem::equivalent(one.folder, own, ignored); });
   context.nodes.push_back(TRY(load_node(own)));
   const std::string operation = "node replace-keys " + folder_name(own);
+  CommandAudit audit(context.result.report);
+  if (!context.node().config.rpc.access_policy_file.empty())  // The command revokes the old keys.
+    TRY(audit.begin(own, {.action = "node replace-keys"}, IfUnrecorded::warn));
   if (!journal.pending()) TRY(begin_replacement(context, operation, journal));
   if (journal.pending()->operation != operation)
     return fail(Code::in_use, "another node's keys are being replaced; first finish: {}",
                 journal.pending()->command_line);
   TRY(continue_replacement(context, journal));
+  audit.finish(context.result.is_finished ? "" : "not finished yet");
   if (!context.result.is_finished) return std::move(context.result);
   CertificateReport& report = context.result.report;
-  if (!context.node().config.rpc.access_policy_file.empty())
-    audit_command(own, {.action = "node replace-keys"}, report);
   report.next.push_back(fmt::format("back up {} with its keys; earlier backups belong to the old node ID", own));
   journal.finish();
   return std::move(context.result);

@@ -186,16 +186,21 @@ Result<CertificateReport> run_pki_change(const PkiChange& command, const PkiPlan
   if (command.scope == PkiScope::trust) note_unchanged_siblings(folder, nodes, report);
   const Nodes audited = nodes;
   if (command.scope == PkiScope::files) nodes.clear();
-  const auto validate = [&] {
-    auto valid = validate_staged_tls(nodes);
-    return valid && !command.accepted.has(Risk::outage) ? check_staged_trust_keeps_quorums(nodes, report) : valid;
+  CommandAudit audit(report);
+  const auto validate_and_record = [&]() -> Result<void> {
+    TRY(validate_staged_tls(nodes));
+    if (!command.accepted.has(Risk::outage)) TRY(check_staged_trust_keeps_quorums(nodes, report));
+    const auth::AuditEvent event{.action = command.operation, .detail = fmt::to_string(fmt::join(report.done, "; "))};
+    for (const node::NodeConfig& node : audited)
+      if (!node.rpc.access_policy_file.empty())
+        TRY(audit.begin(node.folder, event,
+                        command.revokes || command.expels ? IfUnrecorded::warn : IfUnrecorded::refuse));
+    return {};
   };
   const bool is_recorded = command.scope == PkiScope::trust || command.scope == PkiScope::membership;
   const auto files = is_recorded ? TRY(plan_records(affected, change, command.scope)) : change.files();
-  TRY(journal.commit(operation, encode_resume_state(base, nodes, report), files, validate));
-  const auth::AuditEvent event{.action = command.operation, .detail = fmt::format("{}", fmt::join(report.done, "; "))};
-  for (const node::NodeConfig& node : audited)
-    if (!node.rpc.access_policy_file.empty()) audit_command(node.folder, event, report);
+  TRY(journal.commit(operation, encode_resume_state(base, nodes, report), files, validate_and_record));
+  audit.finish();
   tell_damaged_nodes(affected, report);
   if (command.scope == PkiScope::certificates) report.tell_of_own_certificates(nodes);
   else report.tell(nodes);

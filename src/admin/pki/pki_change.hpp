@@ -29,6 +29,7 @@ struct PkiChange {
   // It waits for the running processes. A node with a damaged config.ini or TLS file does not block it: that node is
   // not planned for, and applies the change from its record of revocations.
   bool revokes = false;
+  bool expels = false;  // It removes an organisation. As with `revokes`, a failing audit log does not block it.
 };
 
 using PkiPlanner =

@@ -42,14 +42,16 @@ Result<CertificateReport> accept_access_files(const std::string& folder) {
   if (names.empty())
     return fail(Code::not_found, "{} has no stale access files; pass the directory that `hanse site status` names",
                 folder);
+  CertificateReport report{.done = {fmt::format("{} will serve with its own version of {}", config.name, names)}};
+  CommandAudit audit(report);
+  if (!config.rpc.access_policy_file.empty())
+    TRY(audit.begin(config.folder, {.action = "site accept-files", .detail = names}));
   const std::string record = node::stale_access_file(config.folder);
   std::error_code failed;
   std::filesystem::remove(record, failed);
   if (failed) return fail(Code::io, "cannot remove {}: {}", record, failed.message());
   TRY(sync_path(config.folder));
-  CertificateReport report{.done = {fmt::format("{} will serve with its own version of {}", config.name, names)}};
-  if (!config.rpc.access_policy_file.empty())
-    audit_command(config.folder, {.action = "site accept-files", .detail = names}, report);
+  audit.finish();
   return report;
 }
 

@@ -78,7 +78,7 @@ TEST_F(AccessBackup, NewerFilesAreLeftAlone) {
   lose("groups/group0/data");
   ASSERT_EQ(error_text_of(restore()), "");
   EXPECT_TRUE(chain_.policy().clients.at("payments").is_revoked);
-  EXPECT_EQ(verify().head.sequence, last + 1);  // The record of the restore.
+  EXPECT_EQ(verify().head.sequence, last + 2);  // The records of the restore.
   EXPECT_EQ(warnings_, "");
 }
 
@@ -92,7 +92,7 @@ TEST_F(AccessBackup, ARestoredLogIsReportedAsIncomplete) {
   EXPECT_PRED_FORMAT2(IsSubstring, "restored from a backup", verify().open_loss);
   auth::acknowledge_audit_loss(chain_.at("node0/audit"), {.source = "cli"}).value();
   EXPECT_FALSE(verify().problem);
-  EXPECT_EQ(verify().records, saved_records + 3);  // The loss, the restore and the acknowledgement.
+  EXPECT_EQ(verify().records, saved_records + 4);  // The loss, two of the restore and the acknowledgement.
 }
 
 TEST_F(AccessBackup, ARestoredLogReusesNoNumberThatTheCheckpointKnows) {
@@ -100,7 +100,7 @@ TEST_F(AccessBackup, ARestoredLogReusesNoNumberThatTheCheckpointKnows) {
   const std::uint64_t last = verify().head.sequence;
   lose("audit");
   ASSERT_EQ(error_text_of(restore()), "");
-  EXPECT_EQ(verify().head.sequence, last + 3);  // The gap, the lost records and the restore.
+  EXPECT_EQ(verify().head.sequence, last + 4);  // The gap, the lost records and two of the restore.
   EXPECT_EQ(verify().first_sequence, 1u);
 }
 
@@ -110,7 +110,7 @@ TEST_F(AccessBackup, OldRecordsReturnToALogThatContinuedAfterItsLoss) {
   chain_.add("reports");
   const std::uint64_t last = verify().head.sequence;
   ASSERT_EQ(error_text_of(restore()), "");
-  EXPECT_EQ(verify().head.sequence, last + 1);
+  EXPECT_EQ(verify().head.sequence, last + 2);
   EXPECT_EQ(verify().first_sequence, 1u);
 }
 
@@ -120,7 +120,7 @@ TEST_F(AccessBackup, ALogThatStartedAgainIsKeptAndReported) {
   chain_.add("reports");
   const std::string file = "node0/audit/" + auth::audit_file_name(1), records = chain_.read(file);
   ASSERT_EQ(error_text_of(restore()), "");
-  EXPECT_EQ(chain_.read(file), records);
+  EXPECT_TRUE(chain_.read(file).starts_with(records));
   EXPECT_PRED_FORMAT2(IsSubstring, "lacks records", verify().open_loss);
 }
 

@@ -148,7 +148,7 @@ Result<std::vector<std::string>> restore_audit_logs(const std::string& backup, c
   for (const auto& [name, log] : logs) {
     const std::string source = log_in_backup(backup, name);
     if (!node::path_exists(source)) continue;
-    // A log that cannot be read must not keep the databases from being restored.
+    // A service's log that cannot be read must not keep the databases from being restored.
     const auto lost = find_lost_audit_files(source, log);
     const auto compared = lost ? compare_log_with_backup(source, log, notify) : pass(lost);
     if (!compared) notify(fmt::format("warning: the audit log {} was not restored: {}", log, compared.error().text));

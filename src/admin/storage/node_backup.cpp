@@ -6,6 +6,8 @@
 
 #include <filesystem>
 
+#include "access/auth/audit/audit_files.hpp"
+#include "access/auth/audit/audit_log.hpp"
 #include "admin/process/node_pair.hpp"
 #include "admin/storage/audit_backup.hpp"
 #include "admin/storage/config_backup.hpp"
@@ -157,7 +159,7 @@ void warn_of_channels(const node::ChannelFiles& files, const node::BackedUpChann
                       one.store.id));
 }
 
-// Restores the parts other than ledgers and configuration.
+// Restores the parts other than ledgers, configuration and audit logs.
 struct RestOfNode {
   const std::string& source;
   const node::NodeConfig& named;     // The directory that the operator gave.
@@ -170,7 +172,6 @@ struct RestOfNode {
   }
 
   Result<void> restore(node::BackedUp& out, const Notify& notify) const {
-    out.audit_logs = TRY(restore_audit_logs(source, named.folder, notify));
     if (out.audit_logs.empty() && node::path_exists(source + "/audit-logs")) out.kept_parts.emplace_back("audit log");
     out.has_policy = TRY(restore_policy(source, named, trusts_credentials, notify));
     if (!out.has_policy && node::path_exists(source + "/policy") && node::path_exists(named.rpc.access_policy_file))
@@ -191,7 +192,12 @@ struct RestOfNode {
 // `config` is that of the pair member that gets the databases. The policy is restored in `node_folder` itself.
 Result<node::RestoredNode> restore_contents(const std::string& from, const std::string& node_folder,
                                             const node::NodeConfig& config, const node::RestoreOptions& options,
-                                            bool has_restored_files, const Notify& notify) {
+                                            bool has_restored_files, CommandAudit& audit, const Notify& notify) {
+  const auth::AuditEvent event{.action = "restore", .target = path_of_copy(from)};
+  // A record in a lost log would start a new chain, so the backup's records come first.
+  const auto log_files = auth::list_audit_files(auth::audit_directory(node_folder));
+  const bool restores_log_first = options.group.empty() && log_files && log_files->empty();
+  if (!restores_log_first) TRY(begin_storage_audit(audit, node_folder, event));
   if (!options.group.empty()) return node::restore_node(from, config, options, nullptr, false);
   const auto named = TRY(node::load_node_config(node_folder));
   const ScratchDirectory scratch(node_folder + "/restore.files");
@@ -201,7 +207,10 @@ Result<node::RestoredNode> restore_contents(const std::string& from, const std::
   const RestOfNode rest{source, named, config.folder, options.accepted.has(Risk::old_credentials)};
   node::BackedUp restored;
   const node::CopyMore restore_rest = [&]() -> Result<void> {
-    TRY(opened ? rest.restore(restored, notify) : pass(opened));
+    if (!opened) return pass(opened);
+    restored.audit_logs = TRY(restore_audit_logs(source, named.folder, notify));
+    if (restores_log_first) TRY(begin_storage_audit(audit, node_folder, event));
+    TRY(rest.restore(restored, notify));
     scratch.clear();
     return {};
   };
@@ -220,12 +229,11 @@ Result<node::BackedUp> back_up(const std::string& node_folder, const std::string
                                const BackupOptions& options) {
   const auto current = TRY(current_member(node_folder));
   if (!current.warning.empty()) notify(fmt::format("warning: {}", current.warning));
+  CommandAudit audit(notify);
+  TRY(begin_storage_audit(audit, current.node.folder,
+                          {.action = options.with_keys ? "backup --with-keys" : "backup", .target = path_of_copy(to)}));
   auto written = TRY(back_up_process(current.node.folder, to, notify, options));
-  audit_storage_command(current.node.folder,
-                        {.action = options.with_keys ? "backup --with-keys" : "backup",
-                         .target = path_of_copy(to),
-                         .detail = describe_contents(written)},
-                        notify);
+  audit.finish(describe_contents(written));
   return written;
 }
 
@@ -256,7 +264,9 @@ Result<RestoreReport> restore_backup(const std::string& from, const std::string&
   checked.check_history = [&](const node::GroupFolder& group, const GroupConfig& known, bool is_silent) {
     return check_resumed_copy(find_ledger_copies(config, group, backup), backup, known, is_silent, options, notify);
   };
-  auto [operation, restored] = TRY(restore_contents(from, node_folder, config, checked, lacks_configuration, notify));
+  CommandAudit audit(notify);
+  auto [operation, restored] =
+      TRY(restore_contents(from, node_folder, config, checked, lacks_configuration, audit, notify));
   if (options.group.empty() && node::path_exists(from + "/files"))
     (lacks_configuration ? restored.parts : restored.kept_parts).emplace_back("configuration");
   for (const std::string& id : restored.missing)
@@ -265,10 +275,7 @@ Result<RestoreReport> restore_backup(const std::string& from, const std::string&
                     "docs/operate/runbooks/recovery.md#lost-disk",
                     id));
   if (options.group.empty()) warn_of_channels({config.folder}, restored.channels, notify);
-  audit_storage_command(
-      node_folder,
-      {.action = "restore", .target = backup, .detail = describe_contents(restored) + node::accepted_risks(options)},
-      notify);
+  audit.finish(describe_contents(restored) + node::accepted_risks(options));
   TRY(operation.finish());
   return RestoreReport{restored, step_after_restore(config, restored.groups)};
 }

@@ -138,10 +138,14 @@ Result<void> begin_encryption(const LocalNode& home, std::optional<encryption::E
 }
 
 // The new key is in force from the moment that encryption.ini is written, even if the command is then interrupted.
-void audit_encryption(const char* action, const LocalNode& home, const Notify& notify) {
+Result<void> audit_key_change(const char* action, const LocalNode& home, const Notify& notify,
+                              const std::function<Result<void>()>& change_key) {
+  CommandAudit audit(notify);
+  TRY(begin_storage_audit(audit, home.folder, {.action = action}));
+  TRY(change_key());
   const auto keys = encryption::load_wrapped_keys(node::keys_file_in(home.config.folder));
-  const std::string detail = keys ? fmt::format("{}, using {}", name_of(keys->cipher), describe(keys->service)) : "";
-  audit_storage_command(home.folder, {.action = action, .detail = detail}, notify);
+  audit.finish(keys ? fmt::format("{}, using {}", name_of(keys->cipher), describe(keys->service)) : "");
+  return {};
 }
 
 // Marks all nodes first, so that `hanse doctor` also names those that an interrupted command did not reach.
@@ -223,8 +227,8 @@ Result<std::vector<NodeEncryption>> encryption_on(const EncryptionRequest& reque
   for (const auto& both : sites) {
     const auto lock = TRY(lock_keys(both.front().folder));
     const auto stopped = TRY(lock_stopped(both));
-    TRY(begin_encryption(both.front(), request.plan));
-    audit_encryption("encryption on", both.front(), notify);
+    const LocalNode& home = both.front();
+    TRY(audit_key_change("encryption on", home, notify, [&] { return begin_encryption(home, request.plan); }));
     TRY(encrypt_all(both, on_progress));
   }
   for (node::PendingOperation& operation : operations) TRY(operation.finish());
@@ -247,8 +251,8 @@ Result<std::vector<NodeEncryption>> encryption_rotate(const EncryptionRequest& r
     const auto lock = TRY(lock_keys(home.folder));
     const auto both = TRY(with_standby(home));
     const auto stopped = TRY(lock_stopped(both));
-    TRY(node::write_next_key(home.config, request.plan.value_or(encryption::EncryptionPlan())));
-    audit_encryption("encryption rotate", home, notify);
+    const auto plan = request.plan.value_or(encryption::EncryptionPlan());
+    TRY(audit_key_change("encryption rotate", home, notify, [&] { return node::write_next_key(home.config, plan); }));
     TRY(encrypt_all(both, on_progress));
     all.insert(all.end(), both.begin(), both.end());
   }

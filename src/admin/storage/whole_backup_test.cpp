@@ -6,6 +6,7 @@
 #include <filesystem>
 
 #include "access/auth/audit/audit_files.hpp"
+#include "access/auth/audit/audit_search.hpp"
 #include "admin/access/test_access_chain.hpp"
 #include "admin/storage/backup_drill.hpp"
 #include "admin/storage/backup_files.hpp"
@@ -245,7 +246,9 @@ TEST_F(WholeBackup, TheAuditLogRecordsBackupsRestoresKeyExportsAndEncryption) {
   save();
   fs::remove_all(at("node0/groups/group0/data"));
   restore(true).value();
-  audit_file_export("account export", at("node0/groups/group0/node.key"), at("copy.pem"), notify_);
+  CommandAudit audit(notify_);
+  begin_export_audit(audit, "account export", at("node0/groups/group0/node.key"), at("copy.pem")).value();
+  audit.finish();
   chain_.write("password", "correct horse battery\n");
   encryption_on({.folder = at("node0"), .plan = {{{.password_file = at("password")}}}}, notify_).value();
   encryption_rotate({.folder = at("node0")}, notify_).value();
@@ -253,6 +256,41 @@ TEST_F(WholeBackup, TheAuditLogRecordsBackupsRestoresKeyExportsAndEncryption) {
   for (const char* action : {"backup --with-keys", "restore", "account export", "encryption on", "encryption rotate"})
     EXPECT_PRED_FORMAT2(IsSubstring, fmt::format(R"("action":"{}")", action), records);
   EXPECT_PRED_FORMAT2(IsSubstring, "group0 through block 0 --accept old-credentials", records);
+}
+
+TEST_F(WholeBackup, ABackupIsRecordedBeforeItCopiesAnythingAndAgainWhenItEnds) {
+  const auto newest_outcome = [this](const std::string& log) {
+    return auth::search_audit_log(at(log), {.text = "backup --with-keys"}).value().records.at(0).event.outcome;
+  };
+  save();
+  EXPECT_EQ(newest_outcome("backup/audit-logs/node"), "received");
+  EXPECT_EQ(newest_outcome("node0/audit"), "ok");
+  EXPECT_FALSE(back_up(at("node0"), at("backup"), notify_, {.with_keys = true}));
+  EXPECT_EQ(newest_outcome("node0/audit"), "failed");
+}
+
+TEST_F(WholeBackup, AnUnwritableAuditLogRefusesEveryChangeExceptARevocation) {
+  save();
+  fs::remove_all(at("node0/audit"));
+  chain_.write("node0/audit", "");
+  chain_.write("password", "correct horse battery\n");
+  const auto expect_refusal = [](const auto& result) {
+    EXPECT_PRED_FORMAT2(IsSubstring, "the audit log cannot be written", error_text_of(result));
+  };
+  expect_refusal(back_up(at("node0"), at("second"), notify_));
+  EXPECT_FALSE(chain_.has("second"));
+  expect_refusal(add_policy_client(chain_.request("intruder"), kTestNowMs));
+  EXPECT_FALSE(chain_.policy("node1").clients.contains("intruder"));
+  expect_refusal(issue_web3_certificates({.folder = chain_.at(), .hosts = {"rpc.example.com"}}));
+  expect_refusal(encryption_on({.folder = at("node0"), .plan = {{{.password_file = at("password")}}}}, notify_));
+  EXPECT_FALSE(chain_.has("node0/encryption.ini"));
+  fs::remove_all(at("node0/groups/group0/data"));
+  expect_refusal(restore());
+  EXPECT_FALSE(chain_.has("node0/groups/group0/data"));
+
+  const auto revoked = revoke_policy_client(chain_.request("payroll"), kTestNowMs);
+  EXPECT_PRED_FORMAT2(IsSubstring, "NOT RECORDED", revoked.value().policy.steps.text());
+  EXPECT_TRUE(chain_.policy().clients.at("payroll").is_revoked);
 }
 
 class WholeSiteBackup : public WholeBackup {

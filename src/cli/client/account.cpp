@@ -75,22 +75,28 @@ Result<Answer> account_list(const AccountOptions& options) {
 
 Result<Answer> account_import(const AccountOptions& options) {
   const KeyPair key = TRY(key_tools::read_key(options.input_file, options.suite(), options.password_file));
+  CommandAudit audit(print_notice);
+  TRY(begin_export_audit(audit, "account import", options.input_file, options.folder));
   const auto account = TRY(client::store_account(options.folder, key));
-  admin::audit_file_export("account import", options.input_file, options.folder, print_notice);
+  audit.finish();
   return render_account(account);
 }
 
 Result<Answer> account_export(const AccountOptions& options) {
   const KeyPair key = TRY(client::find_account(options.folder, options.name, options.suite()));
+  CommandAudit audit(print_notice);
+  TRY(begin_export_audit(audit, "account export", options.name, options.output_file));
   const auto account = TRY(key_tools::write_key(options.output_file, key, options.password_file));
-  admin::audit_file_export("account export", options.name, options.output_file, print_notice);
+  audit.finish();
   return render_account(account);
 }
 
 Result<Answer> account_convert(const AccountOptions& options) {
   const KeyPair key = TRY(key_tools::read_key(options.input_file, options.suite(), options.password_file));
+  CommandAudit audit(print_notice);
+  TRY(begin_export_audit(audit, "account convert", options.input_file, options.output_file));
   const auto account = TRY(key_tools::write_key(options.output_file, key, options.new_password_file));
-  admin::audit_file_export("account convert", options.input_file, options.output_file, print_notice);
+  audit.finish();
   if (key_tools::is_written_unencrypted(options.output_file, options.new_password_file))
     print_notice(fmt::format("warning: {} is not encrypted; to encrypt a PEM file, use --new-password-file",
                              options.output_file));
@@ -125,8 +131,10 @@ Result<Answer> account_derive(const AccountOptions& options) {
 
 Result<Answer> account_split(const AccountOptions& options) {
   const KeyPair key = TRY(client::find_account(options.folder, options.name, options.suite()));
+  CommandAudit audit(print_notice);
+  TRY(begin_export_audit(audit, "account split", options.name, options.split.directory));
   const auto files = TRY(key_tools::split_key(key, options.split));
-  admin::audit_file_export("account split", options.name, files.front(), print_notice);
+  audit.finish();
   const Address address = address_of(key.suite, key.public_key);
   JsonWriter json;
   json.begin_object().key("address").hex(address).key("threshold").number(std::uint64_t{options.split.threshold});

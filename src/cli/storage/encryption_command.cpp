@@ -65,8 +65,10 @@ Result<Answer> run_encryption_rotate(const EncryptionRequest& options, Format fo
 }
 
 Result<Answer> encryption_decrypt(const EncryptionRequest& options) {
+  CommandAudit audit(print_notice);
+  TRY(begin_export_audit(audit, "encryption decrypt", options.file, options.to));
   TRY(decrypt_file(options.file, options.to));
-  audit_file_export("encryption decrypt", options.file, options.to, print_notice);
+  audit.finish();
   return Answer{options.to + " is not encrypted: keep it off the node's disk",
                 JsonWriter().begin_object().key("file").text(options.to).end_object().take()};
 }

@@ -336,7 +336,8 @@ Result<void> append_audit_event(const std::string& directory, const AuditEvent& 
   std::string_view entries = entry;
   AuditWriter writer(directory);
   TRY(writer.append(entries));
-  return writer.sync();
+  // A command that has only announced itself replaces no file. The record of its outcome saves the checkpoint.
+  return event.outcome == "received" ? writer.sync_file() : writer.sync();
 }
 
 Result<std::string> acknowledge_audit_loss(const std::string& directory, AuditEvent event) {

@@ -27,6 +27,7 @@ class AuditWriter {
   Result<void> append(std::string_view& entries);
   // Checks all files for a loss, makes the log durable and saves its checkpoint. Errors: as for append().
   Result<void> sync();
+  Result<void> sync_file();  // Only makes the log durable. Errors: io.
   // Records that a person has dealt with all losses so far, and returns the description of the newest one. Without an
   // unacknowledged loss, it records nothing and returns an empty text. Errors: as for append().
   Result<std::string> acknowledge(AuditEvent event);
@@ -45,7 +46,6 @@ class AuditWriter {
   Result<void> repair_end();
   Result<void> write_first_in_file(int directory, std::string_view entry);
   void note_written();
-  Result<void> sync_file();
   Result<void> save_checkpoint();
   Result<void> replace_torn_line(std::uint64_t offset, const std::string& beginning);
   Result<void> start_file(int directory);
