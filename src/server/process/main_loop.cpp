@@ -7,7 +7,6 @@
 
 #include "access/site/service.hpp"
 #include "node/config/group_status.hpp"
-#include "node/config/paths.hpp"
 #include "node/config/service_config.hpp"
 #include "node/executors/executor_service.hpp"
 #include "node/journal/change_journal.hpp"

@@ -121,6 +121,7 @@ bool read_member(std::string_view key, simdjson::dom::element value, AuditRecord
   if (key == "seq") return value.get(record.sequence) == simdjson::SUCCESS;
   if (key == "count") return value.get(record.count) == simdjson::SUCCESS;
   std::string* field = key == "time" ? &record.time : nullptr;
+  if (key == "encrypted") field = &record.encrypted;
   for (const auto& [name, candidate] : audit_fields_of(record.event))
     if (key == name) field = candidate;
   if (field == nullptr) return true;
@@ -130,7 +131,7 @@ bool read_member(std::string_view key, simdjson::dom::element value, AuditRecord
   return true;
 }
 
-std::optional<AuditRecord> read_members(std::string_view line) {
+std::optional<AuditRecord> read_members(std::string_view line, bool is_chained) {
   thread_local simdjson::dom::parser parser;
   simdjson::dom::object object;
   if (parse_document(parser, line).get(object) != simdjson::SUCCESS) return std::nullopt;
@@ -138,13 +139,15 @@ std::optional<AuditRecord> read_members(std::string_view line) {
   for (const auto member : object)
     if (!read_member(member.key, member.value, record)) return std::nullopt;
   std::string_view kind_name;
-  std::string_view previous_digits;
   if (object["kind"].get(kind_name) != simdjson::SUCCESS) return std::nullopt;
-  if (object["prev"].get(previous_digits) != simdjson::SUCCESS) return std::nullopt;
   const auto kind = parse_audit_kind(kind_name);
-  const auto previous = fixed_from_hex<Hash::kSize>(previous_digits);
-  if (!kind || !previous || record.sequence == 0 || record.time.empty()) return std::nullopt;
+  if (!kind) return std::nullopt;
   record.event.kind = *kind;
+  if (!is_chained) return record;
+  std::string_view previous_digits;
+  if (object["prev"].get(previous_digits) != simdjson::SUCCESS) return std::nullopt;
+  const auto previous = fixed_from_hex<Hash::kSize>(previous_digits);
+  if (!previous || record.sequence == 0 || record.time.empty()) return std::nullopt;
   record.previous = *previous;
   return record;
 }
@@ -232,14 +235,23 @@ std::string abbreviate_parameters(std::string_view json) {
   return text;
 }
 
-std::string audit_record_json(const AuditRecord& record) {
+std::string format_audit_entry(const AuditRecord& record) {
   std::string entry = R"("time":)";
   append_json_string(entry, record.time);
   entry += ',';
   append_event(entry, record.event, false);
   append_count(entry, record.count);
+  if (!record.encrypted.empty()) append_json_string(entry.append(R"(,"encrypted":)"), record.encrypted);
+  return entry;
+}
+
+std::optional<AuditRecord> parse_audit_entry(std::string_view entry) {
+  return read_members(fmt::format("{{{}}}", entry), false);
+}
+
+std::string audit_record_json(const AuditRecord& record) {
   std::string line;
-  append_hashed_part(line, record.sequence, entry, record.previous);
+  append_hashed_part(line, record.sequence, format_audit_entry(record), record.previous);
   append_hash_ending(line, record.hash);
   return line;
 }
@@ -248,7 +260,7 @@ Result<AuditRecord> parse_audit_line(std::string_view line) {
   const bool has_ending = line.size() > kEndingSize && line.size() < kAuditLineSizeMax &&
                           line.substr(line.size() - kEndingSize).starts_with(kHashOpening) &&
                           line.ends_with(kHashClosing);
-  auto record = has_ending ? read_members(line) : std::nullopt;
+  auto record = has_ending ? read_members(line, true) : std::nullopt;
   if (!record) return fail(Code::bad_encoding, "the line is not an audit record");
   const std::size_t hashed_size = line.size() - kEndingSize;
   record->hash = hash_of_line(line.substr(0, hashed_size));

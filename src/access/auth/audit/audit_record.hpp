@@ -45,6 +45,7 @@ struct AuditRecord {
   std::string time = {};       // UTC, as in 2026-01-31T09:30:00.000Z. Such times compare correctly as text.
   AuditEvent event = {};
   std::uint64_t count = 1;  // How many events the record stands for.
+  std::string encrypted = {};  // If it is not empty, `event` lacks fields; see audit_encryption.hpp.
   Hash previous = {};
   Hash hash = {};
 };
@@ -84,6 +85,10 @@ auto audit_fields_of(Event& event) {
       Field{"outcome", &event.outcome}, Field{"detail", &event.detail}, Field{"transaction", &event.transaction},
       Field{"sender", &event.sender}};
 }
+
+// These convert between a record without its place in the chain, and an entry or a list of fields without a line feed.
+std::string format_audit_entry(const AuditRecord& record);
+std::optional<AuditRecord> parse_audit_entry(std::string_view entry);
 
 // Returns the record's line as JSON, without a line feed and with `record.hash` as its hash.
 std::string audit_record_json(const AuditRecord& record);

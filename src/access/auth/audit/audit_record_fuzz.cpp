@@ -4,6 +4,7 @@
 #include <unistd.h>
 
 #include "access/auth/audit/audit_checkpoint.hpp"
+#include "access/auth/audit/audit_encryption.hpp"
 #include "access/auth/audit/audit_heads.hpp"
 #include "base/fuzz_target.hpp"
 #include "base/text_encoding.hpp"
@@ -46,6 +47,11 @@ void check_field_round_trip(std::string_view bytes) {
   const AuditRecord record = parse_audit_line(line).value();
   CHECK(record.hash == head.hash && audit_record_json(record) == line);
   if (is_utf8(bytes) && bytes.size() <= kAuditDetailSizeMax) CHECK(record.event.detail == bytes);
+
+  const encryption::KeyRing ring(1);
+  AuditRecord encrypted = parse_audit_entry(encrypt_audit_entry(ring.front(), entry)).value();
+  CHECK(decrypt_audit_record(ring, encrypted).has_value());
+  if (is_utf8(bytes)) CHECK(format_audit_entry(encrypted) == entry);
 }
 
 }  // namespace

@@ -5,9 +5,11 @@
 #include <algorithm>
 #include <limits>
 
+#include "access/auth/audit/audit_encryption.hpp"
 #include "access/auth/audit/audit_files.hpp"
 #include "base/lower_case.hpp"
 #include "base/parse_int.hpp"
+#include "keys/encryption/node_keys.hpp"
 
 namespace hanse::auth {
 namespace {
@@ -91,7 +93,7 @@ class PageSearch {
     AuditLineReader reader(file, is_excluded ? 0 : offset);
     for (std::uint64_t end = reader.position(); const auto line = TRY(reader.previous()); end = reader.position()) {
       scanned_bytes_ += end - line->offset;
-      auto record = parse_audit_line(line->text);
+      auto record = TRY(read_record(file, line->text));
       if (record && filter_.matches(*record)) page.records.push_back(std::move(*record));
       if (!record && !line->text.empty()) ++page.damaged_lines;
       if (is_complete()) break;
@@ -108,8 +110,21 @@ class PageSearch {
   AuditPage page;
 
  private:
+  // Returns nothing for a damaged line. A missing key is an error, because the search would overlook valid records.
+  Result<std::optional<AuditRecord>> read_record(const AuditFile& file, std::string_view line) {
+    auto record = parse_audit_line(line);
+    if (!record) return std::nullopt;
+    if (record->encrypted.empty()) return std::move(*record);
+    if (!keys_) keys_ = TRY(encryption::keys_for(file.path));
+    const auto decrypted = decrypt_audit_record(keys_->ring, *record);
+    if (decrypted) return std::move(*record);
+    if (decrypted.error().code == Code::corrupt) return std::nullopt;
+    return std::unexpected(keys_->explain(file.path, decrypted.error()));
+  }
+
   const AuditQuery& query_;
   RecordFilter filter_;
+  std::optional<encryption::NodeKeys> keys_;
   std::uint64_t scanned_bytes_ = 0;
 };
 

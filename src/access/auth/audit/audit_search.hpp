@@ -34,7 +34,8 @@ struct AuditPage {
 };
 
 // A file is skipped if its first and last records are both before, or both after, the time range.
-// Errors: io, bad_request (an invalid cursor), bad_encoding (a file was converted to UTF-16).
+// Errors: io, bad_request (an invalid cursor), bad_encoding (a file was converted to UTF-16), and those of
+// encryption::keys_for() if a record is encrypted.
 Result<AuditPage> search_audit_log(const std::string& directory, const AuditQuery& query);
 
 constexpr std::uint64_t kAuditRecentBytes = 32u << 20;  // About 80,000 records, for a verification in a request.

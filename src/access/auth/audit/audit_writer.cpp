@@ -9,7 +9,9 @@
 #include <algorithm>
 #include <cerrno>
 
+#include "access/auth/audit/audit_encryption.hpp"
 #include "base/utc_time.hpp"
+#include "keys/encryption/node_keys.hpp"
 #include "os/files.hpp"
 
 namespace hanse::auth {
@@ -74,6 +76,13 @@ Result<bool> is_loss_recorded(const std::string& directory, const std::vector<Au
   return record && is_audit_loss(*record) && record->previous == head.hash;
 }
 
+// Removes the first line from `text`, and returns it without its line feed.
+std::string_view consume_line(std::string_view& text) {
+  const std::string_view line = text.substr(0, text.find('\n'));
+  text.remove_prefix(std::min(line.size() + 1, text.size()));
+  return line;
+}
+
 // Returns the number of bytes written. If that is not all of them, errno says why.
 std::size_t write_at(const AuditFile& file, std::string_view bytes, std::uint64_t offset) {
   std::size_t written = 0;
@@ -103,6 +112,7 @@ AuditWriter::AuditWriter(std::string directory, std::uint64_t file_size)
     : directory_(std::move(directory)), file_size_(file_size) {}
 
 Result<void> AuditWriter::append(std::string_view& entries) {
+  TRY(load_key());
   return with_lock([&](int directory) { return append_locked(directory, entries); });
 }
 
@@ -115,6 +125,7 @@ Result<void> AuditWriter::sync() {
 }
 
 Result<std::string> AuditWriter::acknowledge(AuditEvent event) {
+  TRY(load_key());
   std::string acknowledged;
   const auto record = [&](int directory) -> Result<void> {
     TRY(catch_up(directory));
@@ -134,6 +145,19 @@ Result<std::string> AuditWriter::acknowledge(AuditEvent event) {
   };
   TRY(with_lock(record));
   return acknowledged;
+}
+
+// If the key service fails after a rotation, the earlier key stays in use, because the node's key ring still has it.
+Result<void> AuditWriter::load_key() {
+  const auto file = encryption::keys_file_of(directory_);
+  if (!file) return {};
+  std::string text = read_small_file(*file).value_or("");
+  if (key_ && text == keys_text_) return {};
+  keys_text_ = std::move(text);
+  const auto keys = encryption::load_node_keys(*file);
+  if (keys) key_ = keys->ring.front();
+  else if (!key_) return pass(keys);
+  return {};
 }
 
 Result<void> AuditWriter::with_lock(const std::function<Result<void>(int directory)>& action) {
@@ -311,16 +335,12 @@ Result<void> AuditWriter::start_file(int directory) {
 
 // Writes at least one entry, and as many as suit one write and the current file.
 Result<void> AuditWriter::write_entries(std::string_view& entries) {
-  const auto append_first = [this](std::string_view& rest, AuditHead& head) {
-    const std::size_t end = std::min(rest.find('\n'), rest.size());
-    head = append_audit_line(lines_, rest.substr(0, end), head);
-    rest.remove_prefix(std::min(end + 1, rest.size()));
-  };
   lines_.clear();
   std::string_view rest = entries;
   AuditHead head = head_;
   do {
-    append_first(rest, head);
+    const std::string_view entry = consume_line(rest);
+    head = append_audit_line(lines_, key_ ? std::string_view(encrypt_audit_entry(*key_, entry)) : entry, head);
   } while (!rest.empty() && lines_.size() < kAuditWriteSize && file_.size + lines_.size() < file_size_);
 
   Result<void> result;
@@ -328,11 +348,13 @@ Result<void> AuditWriter::write_entries(std::string_view& entries) {
   if (written < lines_.size()) {
     // Complete lines stay, because a reader may have seen them. The incomplete one will be written again.
     result = audit_io_error("write", file_.path);
-    const auto complete = std::ranges::count(std::string_view(lines_).substr(0, written), '\n');
-    lines_.clear();
+    lines_.resize(std::string_view(lines_).substr(0, written).rfind('\n') + 1);
     rest = entries;
     head = head_;
-    for (std::ptrdiff_t i = 0; i < complete; ++i) append_first(rest, head);
+    for (std::string_view complete = lines_; !complete.empty(); consume_line(rest)) {
+      const AuditRecord record = parse_audit_line(consume_line(complete)).value();
+      head = {record.sequence, record.hash};
+    }
     // If this fails too, the next append finds a torn line.
     [[maybe_unused]] const int ignored =
         ::ftruncate(file_.descriptor.get(), static_cast<off_t>(file_.size + lines_.size()));

@@ -12,6 +12,7 @@
 #include <string_view>
 
 #include "access/auth/audit/audit_checkpoint.hpp"
+#include "keys/encryption/key_ring.hpp"
 
 namespace hanse::auth {
 
@@ -23,7 +24,8 @@ class AuditWriter {
   explicit AuditWriter(std::string directory, std::uint64_t file_size = kAuditFileSize);
 
   // Writes results of append_audit_entry(), and removes from `entries` those that were written, also on failure.
-  // Errors: io, corrupt (the newest file was converted to another encoding).
+  // On an encrypted node, it encrypts them. Errors: io, corrupt (the newest file was converted to another encoding),
+  // and those of load_node_keys().
   Result<void> append(std::string_view& entries);
   // Checks all files for a loss, makes the log durable and saves its checkpoint. Errors: as for append().
   Result<void> sync();
@@ -37,6 +39,7 @@ class AuditWriter {
   const std::optional<AuditRecord>& open_loss() const { return open_loss_; }  // As of the last sync.
 
  private:
+  Result<void> load_key();
   Result<FileDescriptor> open_directory() const;
   Result<void> with_lock(const std::function<Result<void>(int directory)>& action);
   Result<void> append_locked(int directory, std::string_view& entries);
@@ -65,6 +68,8 @@ class AuditWriter {
   std::vector<std::uint64_t> open_loss_files_;  // The files in which `open_loss_` was looked for.
   std::uint64_t records_written_ = 0;
   std::string lines_;
+  std::optional<encryption::Key> key_;
+  std::string keys_text_;  // The content of encryption.ini when load_key() last asked for a key.
 };
 
 }  // namespace hanse::auth
