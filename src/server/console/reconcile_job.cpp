@@ -4,16 +4,15 @@
 
 #include <fcntl.h>
 #include <sys/resource.h>
-#include <sys/stat.h>
 #include <sys/wait.h>
 
-#include <cstring>
 #include <filesystem>
 
 #include "base/text_encoding.hpp"
 #include "os/files.hpp"
 #include "os/own_program.hpp"
 #include "os/process.hpp"
+#include "server/console/job_directory.hpp"
 
 namespace hanse::console {
 namespace {
@@ -52,16 +51,12 @@ Result<void> wait_for_job(pid_t child, const std::stop_token& stop) {
 Result<ReconcileJob> ReconcileJob::start(std::mutex& mutex, std::string directory) {
   std::unique_lock lock(mutex, std::try_to_lock);
   if (!lock) return fail(Code::rate_limited, "another reconciliation is running; try again in a minute");
-  std::error_code ignored;
-  std::filesystem::remove_all(directory, ignored);  // A crash may have left it behind.
-  if (::mkdir(directory.c_str(), S_IRWXU) != 0)
-    return fail(Code::io, "cannot create {}: {}", directory, std::strerror(errno));
+  TRY(create_job_directory(directory));
   return ReconcileJob(std::move(lock), std::move(directory));
 }
 
 ReconcileJob::~ReconcileJob() {
-  std::error_code ignored;
-  if (lock_) std::filesystem::remove_all(directory_, ignored);
+  if (lock_) remove_job_directory(directory_);
 }
 
 std::string ReconcileJob::path(std::string_view name) const { return fmt::format("{}/{}", directory_, name); }

@@ -15,6 +15,7 @@
 #include "os/files.hpp"
 #include "os/memory_file.hpp"
 #include "os/process.hpp"
+#include "server/console/job_directory.hpp"
 #include "server/console/tasks/task.hpp"
 
 namespace hanse::console {
@@ -96,17 +97,17 @@ Result<Files> run_job(const TaskPlan& plan, const JobOptions& options, std::int6
   if (plan.files.empty() && plan.results.empty())
     return run_command(plan, options.executable, options.directory, output, stop);
   const fs::path directory = fs::path(options.directory) / fmt::format(".job-{}", id);
+  TRY(create_job_directory(directory));
   auto results = run_command(plan, options.executable, directory, output, stop);
-  std::error_code ignored;
-  fs::remove_all(directory, ignored);
+  remove_job_directory(directory);
   return results;
 }
 
 // A crash may have left temporary directories behind.
 void remove_stale_directories(const std::string& directory) {
-  std::error_code error, ignored;
+  std::error_code error;
   for (fs::directory_iterator entry(directory, error), end; entry != end; entry.increment(error))
-    fs::remove_all(entry->path(), ignored);
+    remove_job_directory(entry->path());
 }
 
 }  // namespace
