@@ -20,7 +20,7 @@ struct AccountOptions {
   std::string name;  // of an account
   std::string input_file, output_file;
   std::string password_file, new_password_file;
-  bool sm = false, is_dry_run = false;
+  bool sm = false, is_dry_run = false, is_unencrypted = false;
   int word_count = 24;
   std::string language = "english";
   key_tools::DerivationRequest derivation;
@@ -83,23 +83,21 @@ Result<Answer> account_import(const AccountOptions& options) {
 }
 
 Result<Answer> account_export(const AccountOptions& options) {
-  const KeyPair key = TRY(client::find_account(options.folder, options.name, options.suite()));
   CommandAudit audit(print_notice);
   TRY(begin_export_audit(audit, "account export", options.name, options.output_file));
-  const auto account = TRY(key_tools::write_key(options.output_file, key, options.password_file));
+  const auto account = TRY(key_tools::export_key(options.folder, options.name, options.suite(),
+                                                 {options.output_file, options.password_file, options.is_unencrypted}));
   audit.finish();
   return render_account(account);
 }
 
 Result<Answer> account_convert(const AccountOptions& options) {
-  const KeyPair key = TRY(key_tools::read_key(options.input_file, options.suite(), options.password_file));
   CommandAudit audit(print_notice);
   TRY(begin_export_audit(audit, "account convert", options.input_file, options.output_file));
-  const auto account = TRY(key_tools::write_key(options.output_file, key, options.new_password_file));
+  const auto account =
+      TRY(key_tools::convert_key(options.input_file, options.suite(), options.password_file,
+                                 {options.output_file, options.new_password_file, options.is_unencrypted}));
   audit.finish();
-  if (key_tools::is_written_unencrypted(options.output_file, options.new_password_file))
-    print_notice(fmt::format("warning: {} is not encrypted; to encrypt a PEM file, use --new-password-file",
-                             options.output_file));
   return render_account(account);
 }
 
@@ -213,7 +211,10 @@ void add_key_file_verbs(const AccountVerbs& verbs) {
     command->add_option("--password-file", options.password_file,
                         "read the password from the first line of this file instead of prompting");
   convert.add_option("--new-password-file", options.new_password_file,
-                     "read the password for OUTPUT from the first line of this file");
+                     "read the password for OUTPUT from the first line of this file (default: --password-file)");
+  constexpr const char* kUnencryptedHelp = "write a .pem or .hex file without a password, even if the key is encrypted";
+  out.add_flag("--unencrypted", options.is_unencrypted, kUnencryptedHelp)->excludes("--password-file");
+  convert.add_flag("--unencrypted", options.is_unencrypted, kUnencryptedHelp)->excludes("--new-password-file");
 }
 
 void add_mnemonic_verbs(const AccountVerbs& verbs) {

@@ -6,7 +6,7 @@ import { statSync } from 'node:fs';
 import { join } from 'node:path';
 import { ethers } from '../harness/chain.mjs';
 import { scenario } from '../harness/runner.mjs';
-import { attempt, directory, expectFailure, json, openssl, read, write } from './shell.mjs';
+import { directory, expectFailure, json, openssl, read, write } from './shell.mjs';
 
 write('old', 'old password\n');
 write('new', 'new password\n');
@@ -17,7 +17,7 @@ for (const curve of ['secp256k1', 'SM2']) {
     openssl(`genpkey -algorithm EC -pkeyopt ec_paramgen_curve:${curve} -out ${curve}.pem`);
     openssl(`pkcs12 -export -nocerts -inkey ${curve}.pem -passout file:old -out ${curve}.pfx`);
     json('account', 'convert', `${curve}.pfx`, `${curve}.JSON`, '--password-file', 'old', '--new-password-file', 'new');
-    json('account', 'convert', `${curve}.JSON`, `${curve}.hex`, '--password-file', 'new', ...suite);
+    json('account', 'convert', `${curve}.JSON`, `${curve}.hex`, '--password-file', 'new', '--unencrypted', ...suite);
     json('account', 'convert', `${curve}.hex`, `${curve}.p12`, '--new-password-file', 'new', ...suite);
     json('account', 'convert', `${curve}.hex`, `${curve}-encrypted.pem`, '--new-password-file', 'new', ...suite);
     openssl(`pkcs12 -in ${curve}.p12 -passin file:new -nodes -out ${curve}-back.pem`);
@@ -35,8 +35,15 @@ await scenario('keystores pass between Hanse and ethers', () => {
   assert.equal(json('account', 'import', 'ethers.json', '--password-file', 'old').address, wallet.address.toLowerCase());
 });
 
-await scenario('a conversion that removes the password warns', () => {
-  assert.match(attempt(['account', 'convert', 'ethers.json', 'plain.pem', '--password-file', 'old']).stderr, /plain\.pem is not encrypted/);
+await scenario('a converted key keeps its password unless it is decrypted on request', () => {
+  json('account', 'convert', 'ethers.json', 'kept.pem', '--password-file', 'old');
+  assert.match(read('kept.pem'), /ENCRYPTED PRIVATE KEY/);
+  assert.equal(openssl('pkey -in kept.pem -passin file:old -pubout'), openssl('pkey -in secp256k1.pem -pubout'));
+  expectFailure(/add --unencrypted/, 'account', 'convert', 'kept.pem', 'out.hex', '--password-file', 'old');
+  write('empty', '\n');
+  expectFailure(/add --unencrypted/, 'account', 'convert', 'kept.pem', 'out.pem', '--password-file', 'old', '--new-password-file', 'empty');
+  json('account', 'convert', 'kept.pem', 'plain.pem', '--password-file', 'old', '--unencrypted');
+  assert.match(read('plain.pem'), /BEGIN PRIVATE KEY/);
 });
 
 await scenario('a conversion that cannot work writes nothing', () => {

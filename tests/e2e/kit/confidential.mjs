@@ -86,7 +86,7 @@ async function compareWithCli({ run, attempt }, project, chain, url, token) {
   await chain.agree();
   assert.equal((await withKey('north', `balance --from ${north}`)).base_units, (await view('north')).banks[0].cents);
 
-  await run(project, 'hanse account convert data/keys/south-account.json south.pem --password-file password');
+  await run(project, 'hanse account convert data/keys/south-account.json south.pem --password-file password --unencrypted');
   const { transaction } = await withKey('south', `transfer ${north} 5264098.31 --from south.pem`);
   await withKey('south', `receipt ${transaction} cli.json --from ${south}`);
   await chain.agree();
