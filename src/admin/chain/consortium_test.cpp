@@ -5,6 +5,7 @@
 #include <gtest/gtest.h>
 
 #include "admin/chain/test_organisations.hpp"
+#include "admin/layout/local_node.hpp"
 
 namespace hanse::admin {
 namespace {
@@ -21,6 +22,20 @@ TEST(Consortium, AssemblyNeedsTheRequestOfEveryLocalNode) {
   const auto complete = assemble_chain(request);
   ASSERT_TRUE(complete) << complete.error().text;
   EXPECT_EQ(complete->assembly.nodes.size(), 2u);
+}
+
+TEST(Consortium, ANodeWithoutItsLinksVotesWithTheOrganisationsKeyOfEachSuite) {
+  TestOrganisations banks;
+  ASSERT_TRUE(assemble_chain({.folder = banks.folder("bank-a"), .requests = {banks.request("bank-a")}}));
+  const LocalNode restored = load_node(banks.folder("bank-a/node0")).value();
+  ASSERT_EQ(restored.config.groups.size(), 2U);
+  for (const node::GroupFolder& group : restored.config.groups) {
+    const std::string link = governance_key_file(group);
+    const std::filesystem::path key = std::filesystem::canonical(link);
+    ASSERT_TRUE(std::filesystem::is_symlink(link));
+    std::filesystem::remove(link);
+    EXPECT_EQ(std::filesystem::weakly_canonical(governance_key_file(group)), key);
+  }
 }
 
 TEST(Consortium, ARequestForAnotherChainIsNotTrusted) {

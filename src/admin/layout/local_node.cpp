@@ -5,6 +5,8 @@
 #include <filesystem>
 
 #include "admin/layout/chain_files.hpp"
+#include "node/config/paths.hpp"
+#include "protocol/genesis.hpp"
 
 namespace hanse::admin {
 
@@ -29,7 +31,16 @@ Result<std::vector<LocalNode>> load_nodes(const std::string& folder) {
 }
 
 std::string governance_key_file(const node::GroupFolder& group) {
-  return (std::filesystem::path(group.genesis_file).parent_path() / "governor.pem").string();
+  const std::filesystem::path folder = std::filesystem::path(group.genesis_file).parent_path();
+  std::string own = folder / "governor.pem";
+  if (node::entry_exists(own)) return own;
+  // A backup omits the link to the organisation's key, so a restored node lacks it.
+  const auto genesis = Genesis::load(group.genesis_file);
+  const char* const name = genesis && genesis->config.suite == Suite::sm ? "governor-sm.pem" : "governor.pem";
+  const std::filesystem::path organisation = (folder / "../../..").lexically_normal();
+  const bool is_in_organisation =
+      node::path_exists(organisation / "ca/ca.crt") && node::path_exists(organisation / name);
+  return is_in_organisation ? (organisation / name).string() : own;
 }
 
 }  // namespace hanse::admin
