@@ -196,7 +196,7 @@ export const kReadOnly = [
   ...verbs('contract', 'check call list'), 'chain status', 'doctor', 'account list', 'balance', 'block show', 'tx show', 'receipt show', 'sql',
   ...verbs('amop', 'publish subscribe'), 'profile list', 'proof check',
   ...verbs('confidential', 'balance payments holds release cancel verify-receipt seize recover audit'),
-  ...verbs('crypto paillier', 'encrypt add decrypt'), ...verbs('crypto group', 'sign verify open'), ...verbs('crypto ring', 'parameters sign verify'),
+  ...verbs('crypto paillier', 'encrypt add decrypt'), ...verbs('crypto group', 'sign verify open'), ...verbs('crypto ring', 'parameters verify'),
   ...verbs('crypto zkp', 'prove verify'), ...verbs('crypto vrf', 'prove verify'), ...verbs('node', 'promote demote'), ...verbs('site', 'status log'),
   ...verbs('bench', 'run prepare transfer erc20 precompiled flood native crypto'), ...verbs('group', 'list usage'),
   ...verbs('proposal', 'vote list show governors signers withdraw'), ...verbs('committee', 'show send'),
