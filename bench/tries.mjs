@@ -13,7 +13,7 @@ const [rounds, accounts, txs, seconds] = [option('rounds', 20), option('accounts
 const kinds = ['write-set', 'trie'], rows = [];
 
 function switchOn(chain) {
-  const set = (key, value) => chain.run('contract', 'send', `0x${'1000'.padStart(40, '0')}`, 'setValueByKey(string,string)', key, value, '--from', 'test0', '--rpc', chain.web3(0));
+  const set = (key, value) => chain.run('contract', 'send', `0x${'1000'.padStart(40, '0')}`, 'setValueByKey(string,string)', key, value, '--from', 'test0', '--rpc', chain.web3(0), '--accept', 'irreversible');
   set('feature_state_trie', '1');
   const began = now();
   set('tx_count_limit', '999');

@@ -6,6 +6,7 @@
 #include "codec/abi.hpp"
 #include "codec/tars.hpp"
 #include "protocol/payment_id.hpp"
+#include "protocol/ports/accepted_risks.hpp"
 #include "protocol/rotation.hpp"
 #include "protocol/settings.hpp"
 #include "protocol/system_contracts.hpp"
@@ -14,6 +15,11 @@
 
 namespace hanse::whole {
 namespace {
+
+// The simulator looks for what goes wrong after risky changes, so admission must let them through.
+void accept_all_risks(Transaction& tx) {
+  if (can_change_group(tx)) append_accepted_risks(tx.input, {Risk::outage, Risk::data_loss, Risk::irreversible});
+}
 
 constexpr TimeUs kOverdue = 500'000;
 constexpr std::uint32_t kReceiptMs = 3'000;
@@ -107,6 +113,7 @@ Transaction Clients::call_of(Client& client, std::uint32_t contract, std::string
   tx.to = built_in(contract);
   tx.input = to_bytes(BytesView(hash_of(world_.plan().config.suite, as_bytes(signature))).first(4));
   append(tx.input, abi::encode(arguments));
+  accept_all_risks(tx);
   return tx;
 }
 
@@ -198,6 +205,7 @@ void Clients::take_part(Client& client) {
     if (!request) return;
     tx.to = request->to;
     tx.input = std::move(request->input);
+    accept_all_risks(tx);
     deed = std::move(request->deed);
     world_.trace("client {}: {}", client.number, text_of(*deed));
   }

@@ -76,7 +76,7 @@ const stages = {
     const early = new ConfidentialFixture(chain), sender = ['--from', 'test0', ...early.endpoint];
     const list = early.json('contract', 'deploy', artifactOf('HolderList', false), 'test0', ...sender).contract;
     expectFailure(early, /ConfidentialPaymentsDisabled/, 'contract', 'deploy', artifactOf('ConfidentialToken', false), 'Cash', 'EUR', '2', 'test0', list, ...sender);
-    chain.run('proposal', 'new', chain.dir, 'setting', 'feature_confidential_payments', '1');
+    chain.run('proposal', 'new', chain.dir, 'setting', 'feature_confidential_payments', '1', '--accept', 'irreversible');
     const cash = ConfidentialFixture.deploy(chain);
     cash.fund('test1', '10');
     cash.run('test1', 'transfer', 'test2', '4');

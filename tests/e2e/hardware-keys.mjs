@@ -224,8 +224,8 @@ async function rotation(chain, sm) {
   await startWithDevices(chain, sm);
   const client = await makeClient(chain, sm), settings = ['allow_rpbft 1', 'feature_rpbft_epoch_sealer_num 3 and setting feature_rpbft_epoch_block_num 2 and setting feature_rpbft 1'];
   for (const words of settings) {
-    const { id, status } = await json('proposal', 'new', chain.dir, 'setting', ...words.split(' '));
-    if (status !== 'passed') await json('proposal', 'vote', chain.dir, String(id));
+    const { id, status } = await json('proposal', 'new', chain.dir, 'setting', ...words.split(' '), '--accept', 'irreversible');
+    if (status !== 'passed') await json('proposal', 'vote', chain.dir, String(id), '--accept', 'irreversible');
   }
   for (let i = 0; i < 8; i++) await client.send(i % 4);
   await chain.agree(WAIT_MS);

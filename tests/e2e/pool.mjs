@@ -32,8 +32,8 @@ async function sendNative(chain, account, blockLimit) {
 }
 
 async function decide(chain, ...change) {
-  const { id } = chain.json('proposal', 'new', chain.dir, ...change.map(String));
-  chain.run('proposal', 'vote', chain.dir, String(id));
+  const { id } = chain.json('proposal', 'new', chain.dir, ...change.map(String), '--accept', 'irreversible');
+  chain.run('proposal', 'vote', chain.dir, String(id), '--accept', 'irreversible');
   await agree(chain);
 }
 
@@ -66,11 +66,11 @@ async function sendVariants(chain) {
 
 // Enables the feature under native load. node3 is stopped meanwhile, and then fetches blocks with both identity versions.
 async function enableIdentityV2(chain) {
-  const { id } = chain.json('proposal', 'new', chain.dir, 'setting', 'feature_tx_identity_v2', '1');
+  const { id } = chain.json('proposal', 'new', chain.dir, 'setting', 'feature_tx_identity_v2', '1', '--accept', 'irreversible');
   await stopNode(chain.children[3]);
   let hasPassed = false;
   async function vote() {
-    same((await chain.jsonLater('proposal', 'vote', chain.dir, String(id))).status, 'passed');
+    same((await chain.jsonLater('proposal', 'vote', chain.dir, String(id), '--accept', 'irreversible')).status, 'passed');
     hasPassed = true;
   }
   async function load() {

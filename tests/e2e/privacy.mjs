@@ -27,8 +27,8 @@ async function switchOn(chain) {
   const { call, expected } = callOf(kept.find(line => line.startsWith('ring yes')));
   const hasFlag = async () => (await rpc(chain.native(0), 'getGroupInfo', 'group0')).nodeList[0].featureKeys.includes('feature_paillier');
   same([await rpc(chain.web3(0), 'eth_call', call, 'latest'), await hasFlag()], ['0x', false]);
-  chain.run('proposal', 'new', chain.dir, 'setting', 'feature_privacy_contracts', '1');
-  chain.run('proposal', 'vote', chain.dir, '1');
+  chain.run('proposal', 'new', chain.dir, 'setting', 'feature_privacy_contracts', '1', '--accept', 'irreversible');
+  chain.run('proposal', 'vote', chain.dir, '1', '--accept', 'irreversible');
   await chain.agree(60_000);
   await send(chain, [call], 0);
   same([await rpc(chain.web3(0), 'eth_call', call, 'latest'), await hasFlag()], [expected, true]);

@@ -160,8 +160,8 @@ await accept('proofs, a group that votes for them', { funded: false, withoutFeat
   const before = await deploy(chain.web3(0)), genesis = join(chain.dir, 'node0/groups/group0/genesis');
   const make = (name, ...subject) => ['proof', 'make', join(chain.dir, name), '--rpc', chain.web3(0), '--genesis', genesis, ...subject];
   expectRefusal('feature_state_trie', ...make('none', '--account', before.contractAddress));
-  chain.run('proposal', 'new', chain.dir, 'setting', 'feature_state_trie', '1');
-  chain.run('proposal', 'vote', chain.dir, '1');
+  chain.run('proposal', 'new', chain.dir, 'setting', 'feature_state_trie', '1', '--accept', 'irreversible');
+  chain.run('proposal', 'vote', chain.dir, '1', '--accept', 'irreversible');
   expectRefusal('will be built in the next block', ...make('none', '--account', before.contractAddress));
   const after = await deploy(chain.web3(0));
   for (const life of ['first', 'second']) {

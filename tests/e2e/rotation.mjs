@@ -24,7 +24,7 @@ await accept('rotation', { nodes, ...genesis }, async chain => {
   const ids = await chain.all(async i => (await status(i)).nodeID);
   let nonce = 0;
   const set = async (key, value) => {
-    const data = systemConfig.encodeFunctionData('setValueByKey', [key, String(value)]);
+    const data = ethers.concat([systemConfig.encodeFunctionData('setValueByKey', [key, String(value)]), ethers.encodeBytes32String('accept:irreversible')]);
     const tx = { type: 2, chainId: 20200, nonce: nonce++, to: ethers.toBeHex(0x1000, 20), data, gasLimit: 1_000_000 };
     const hash = await rpc(chain.web3(0), 'eth_sendRawTransaction', await accounts[8].signTransaction(tx));
     await until(`${key} is set`, kPatienceMs, () => rpc(chain.web3(0), 'eth_getTransactionReceipt', hash));

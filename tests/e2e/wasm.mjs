@@ -54,8 +54,8 @@ async function send(chain, request, status = kStatus.ok, account = owner) {
 }
 
 async function decide(chain, ...change) {
-  const { id } = await chain.jsonLater('proposal', 'new', chain.dir, ...change);
-  assert.equal((await chain.jsonLater('proposal', 'vote', chain.dir, String(id))).status, 'passed');
+  const { id } = await chain.jsonLater('proposal', 'new', chain.dir, ...change, '--accept', 'irreversible');
+  assert.equal((await chain.jsonLater('proposal', 'vote', chain.dir, String(id), '--accept', 'irreversible')).status, 'passed');
   await chain.agree(kTimeoutMs);
 }
 

@@ -195,7 +195,7 @@ async function lateTries(group) {
   group.keepKey(0);
   await group.web3({ to: payee.address, value: 5 });
   group.prove('block without tries');
-  group.native('send', kSystemConfig, 'setValueByKey(string,string)', 'feature_state_trie', '1');
+  group.native('send', kSystemConfig, 'setValueByKey(string,string)', 'feature_state_trie', '1', '--accept', 'irreversible');
   await group.web3({ to: payee.address, value: 5 });
   group.prove('account after the tries were switched on', '--account', payee.address);
 }

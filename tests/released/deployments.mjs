@@ -165,8 +165,8 @@ const sites = {
 };
 
 function passProposal(chain, ...change) {
-  const { id } = chain.json('proposal', 'new', chain.dir, ...change);
-  assert(chain.json('proposal', 'vote', chain.dir, String(id)).status === 'passed', `the proposal does not pass: ${change.join(' ')}`);
+  const { id } = chain.json('proposal', 'new', chain.dir, ...change, '--accept', 'irreversible');
+  assert(chain.json('proposal', 'vote', chain.dir, String(id), '--accept', 'irreversible').status === 'passed', `the proposal does not pass: ${change.join(' ')}`);
 }
 
 // Four nodes with an access policy, audit logs and an export. Their group moves from execution rules v1 to v2, and then depends

@@ -104,8 +104,9 @@ Result<std::vector<OpenProposal>> take_out_of_group(const GroupTarget& target,
   for (const NodeId& id : order) {
     const auto way = stays != urls.end() ? stays : urls.find(id);
     if (way == urls.end()) return fail(Code::unreachable, "a node must be running group {} to leave it", target.id);
-    const auto changed =
-        TRY(change_member({way->second, target.id, id, Step::leave}, {target.from, target.accounts, group->nodes}));
+    MemberOrder departure{way->second, target.id, id, Step::leave, 1, target.accepted};
+    departure.accepted.add(Risk::data_loss);  // A node that leaves a group keeps its database.
+    const auto changed = TRY(change_member(departure, {target.from, target.accounts, group->nodes}));
     if (const std::optional<OpenProposal>& proposal = changed) open.push_back(*proposal);
   }
   return open;

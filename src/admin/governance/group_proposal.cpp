@@ -3,11 +3,13 @@
 #include "admin/governance/group_proposal.hpp"
 
 #include "base/hex.hpp"
+#include "node/group/admission/change_risks.hpp"
 
 namespace hanse::admin {
 namespace {
 
-constexpr std::string_view kFoundingMark = "hanse";
+using node::kFoundingMark;
+
 constexpr std::size_t kSpelledBytes = Address::kSize - kFoundingMark.size() - 1;
 constexpr std::uint32_t kAbolishedStatus = 2;
 enum class Spelled : std::uint8_t { id = 1, digest_of_id, digest_start, digest_rest };

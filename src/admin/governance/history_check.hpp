@@ -4,17 +4,11 @@
 // and nobody could serve the old receipts.
 #pragma once
 
-#include <map>
 #include <set>
 
 #include "admin/process/node_client.hpp"
 
 namespace hanse::admin {
-
-// Returns a sentence that names the blocks at risk, or nothing if the remaining members have all that the leaving ones
-// have. `oldest_blocks` lists the connected nodes. A leaving node that is not listed may have any block.
-std::optional<std::string> history_at_risk(const std::set<NodeId>& members, const std::set<NodeId>& leaving,
-                                           const std::map<NodeId, BlockNumber>& oldest_blocks);
 
 // Queries the node at `url`, which has reported `members`, and fails like the checks in quorum_check.hpp if blocks are
 // at risk.

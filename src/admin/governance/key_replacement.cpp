@@ -17,6 +17,7 @@
 #include "admin/process/process_control.hpp"
 #include "admin/process/quorum_check.hpp"
 #include "base/hex.hpp"
+#include "client/requests/accepting_client.hpp"
 #include "keys/key_file.hpp"
 #include "keys/pem_file.hpp"
 #include "node/config/group_status.hpp"
@@ -59,7 +60,8 @@ struct GroupState : RunningGroup {
 
 Result<GroupState> query_state(const std::string& id, const net::ServerUrl& url) {
   GroupState group{{id, url, TRY(ask_members(url, id))}};
-  group.client = TRY(client::connect_native(url, id));
+  // The new key looks like an offline member without blocks, until the command restarts the node with it.
+  group.client = client::accept_risks(TRY(client::connect_native(url, id)), {Risk::outage, Risk::data_loss});
   if (TRY(is_governed(*group.client))) group.committee = TRY(ask_committee(*group.client));
   return group;
 }

@@ -6,6 +6,7 @@
 
 #include "admin/process/node_client.hpp"
 #include "base/hex.hpp"
+#include "client/requests/accepting_client.hpp"
 #include "client/requests/account_store.hpp"
 #include "client/requests/built_in_calls.hpp"
 #include "client/requests/contract_calls.hpp"
@@ -51,7 +52,7 @@ Result<bool> is_in_effect(const MemberOrder& order) {
 }  // namespace
 
 Result<std::optional<OpenProposal>> change_member(const MemberOrder& order, const Signers& signers) {
-  const auto group = TRY(client::connect_native(order.url, order.group));
+  const auto group = client::accept_risks(TRY(client::connect_native(order.url, order.group)), order.accepted);
   if (!TRY(is_governed(*group))) {
     TRY(change_openly(*group, order, signers));
     return std::nullopt;
@@ -59,7 +60,9 @@ Result<std::optional<OpenProposal>> change_member(const MemberOrder& order, cons
   if (TRY(is_in_effect(order))) return std::nullopt;
   const auto committee = TRY(ask_committee(*group));
   const auto keys = TRY(keys_of(signers, order.group, group->suite(), committee));
-  const auto proposal = propose(*group, committee, keys, {{change_of(order)}});
+  std::vector changes{change_of(order)};
+  if (order.governor) changes.push_back({.type = ProposalType::governor, .account = *order.governor});
+  const auto proposal = propose(*group, committee, keys, {changes});
   if (!proposal) return fail(proposal.error(), "group {}: {}", order.group, proposal.error().text);
   if (proposal->proposal.status == ProposalStatus::passed) return std::nullopt;
   return OpenProposal{proposal->id, votes_text(*proposal, committee)};

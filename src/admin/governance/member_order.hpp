@@ -17,6 +17,8 @@ struct MemberOrder {
   NodeId node;
   Step step = Step::observe;
   Weight weight = 1;  // of one that seals
+  Risks accepted = {};
+  std::optional<Address> governor = {};  // Leaves the committee in the same proposal.
 };
 struct OpenProposal {
   std::uint64_t id = 0;

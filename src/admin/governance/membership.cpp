@@ -11,6 +11,7 @@
 #include "admin/chain/new_node.hpp"
 #include "admin/governance/history_check.hpp"
 #include "admin/layout/local_node.hpp"
+#include "admin/pki/pki_change.hpp"
 #include "admin/process/node_pair.hpp"
 #include "admin/process/process_control.hpp"
 #include "admin/process/quorum_check.hpp"
@@ -127,6 +128,33 @@ Result<void> wait_until_synced(const node::NodeConfig& config, const GroupSeat& 
               seat.group);
 }
 
+std::optional<Address> governor_account_of(const LocalNode& node, const std::string& group) {
+  const node::GroupFolder* folder = find_group(node.config, group);
+  if (folder == nullptr) return std::nullopt;
+  const auto key = load_key_file(governance_key_file(*folder));
+  return key ? std::optional(address_of(key->suite, key->public_key)) : std::nullopt;
+}
+
+// Returns the governor that has no other member node in the chain or organisation directory of `leaving`. The last
+// governor stays, and so does one whose committee cannot make two changes in one proposal.
+Result<std::optional<Address>> find_departing_governor(const LocalNode& leaving, const GroupSeat& seat) {
+  const auto account = governor_account_of(leaving, seat.group);
+  if (!account) return std::nullopt;
+  const auto group = TRY(client::connect_native(seat.url, seat.group));
+  if (!TRY(is_governed(*group))) return std::nullopt;
+  const auto committee = TRY(ask_committee(*group));
+  if (committee.rules == 0 || committee.governors.size() == 1 || governor_of(committee, *account) == nullptr)
+    return std::nullopt;
+  std::error_code ignored;
+  const auto neighbours = TRY(load_nodes(journal_directory(std::filesystem::canonical(leaving.folder, ignored))));
+  for (const LocalNode& other : neighbours) {
+    if (governor_account_of(other, seat.group) != account) continue;
+    const NodeId id = TRY(id_in({other.name, other, {}}, seat.group));
+    if (id != seat.id && member_ids(seat.members).contains(id)) return std::nullopt;
+  }
+  return account;
+}
+
 Result<MembershipResult> apply_step(const MembershipRequest& options, const std::vector<LocalNode>& nodes,
                                     const AffectedNode& subject, Step step) {
   const auto seats = TRY(seats_of(options, nodes, subject, step));
@@ -143,9 +171,11 @@ Result<MembershipResult> apply_step(const MembershipRequest& options, const std:
     }
     if (step == Step::seal && subject.local && !options.accepted.has(Risk::outage))
       TRY(wait_until_synced(subject.local->config, seat, subject.name));
-    const MemberOrder order{seat.url, seat.group, seat.id, step, options.weight};
+    MemberOrder order{seat.url, seat.group, seat.id, step, options.weight, options.accepted};
+    if (step == Step::leave && subject.local && !options.keeps_governor)
+      order.governor = TRY(find_departing_governor(*subject.local, seat));
     const auto proposal = TRY(change_member(order, {options.from, options.accounts, nodes}));
-    result.groups.push_back({seat, sealers_after(seat, step, options.weight), proposal});
+    result.groups.push_back({seat, sealers_after(seat, step, options.weight), proposal, order.governor});
   }
   return result;
 }

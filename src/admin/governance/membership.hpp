@@ -20,6 +20,7 @@ struct MembershipRequest {
   std::string accounts = client::default_account_folder();
   Weight weight = 1;
   Risks accepted = {};
+  bool keeps_governor = false;  // Otherwise a governor leaves the committee together with its last local node.
 
   // These apply to a new node.
   bool seals = false;
@@ -41,6 +42,7 @@ struct MembershipResult {
     GroupSeat before;
     Sealers sealers;                       // once the change takes effect
     std::optional<OpenProposal> proposal;  // set if governors still have to vote
+    std::optional<Address> governor = {};  // leaves the committee with the node
   };
   std::string node;
   Step step = Step::observe;

@@ -4,8 +4,6 @@
 
 #include <gtest/gtest.h>
 
-#include "admin/governance/history_check.hpp"
-
 namespace hanse::admin {
 namespace {
 
@@ -35,19 +33,6 @@ TEST(Membership, ANewcomerIsNotAdmittedToAPrivateGroup) { EXPECT_EQ(groups_chang
 TEST(Membership, AMemberIsChangedOnlyInItsOwnGroups) {
   EXPECT_EQ(groups_changed_for(1), "first private shared ");
   EXPECT_EQ(groups_changed_for(4), "private ");
-}
-
-TEST(Membership, TheLastMemberWithOldBlocksIsNotRemovedUnnoticed) {
-  const NodeId old = numbered_node(1), young = numbered_node(2), stranger = numbered_node(3);
-  const std::set members{old, young};
-  EXPECT_EQ(history_at_risk(members, {old}, {{old, 0}, {young, 90}, {stranger, 0}}),
-            "no other connected member has the blocks below 90");
-  EXPECT_TRUE(history_at_risk(members, {old}, {{young, 90}})) << "a stopped node may have them";
-  EXPECT_TRUE(history_at_risk(members, {old}, {{old, 0}})) << "the other member is not connected";
-  EXPECT_FALSE(history_at_risk(members, {young}, {{old, 0}, {young, 90}}));
-  EXPECT_FALSE(history_at_risk(members, {old}, {{young, 1}}));
-  EXPECT_FALSE(history_at_risk(members, {old}, {{old, 90}, {young, 90}}));
-  EXPECT_FALSE(history_at_risk(members, {stranger}, {{young, 90}}));
 }
 
 TEST(Membership, PromotingASealerReplacesItsWeight) {

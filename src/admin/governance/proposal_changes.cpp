@@ -8,6 +8,7 @@
 #include "base/display/nearest_word.hpp"
 #include "base/lower_case.hpp"
 #include "client/requests/abi_text.hpp"
+#include "protocol/settings.hpp"
 
 namespace hanse::admin {
 namespace {
@@ -156,6 +157,18 @@ Result<std::vector<ProposedChange>> read_changes(Words words) {
     if (more) words = words.subspan(size + 1);
   }
   return changes;
+}
+
+std::vector<std::string> protection_keys() {
+  std::vector<std::string> keys;
+  for (const NamedFeature& one : kFeatures) {
+    if (!Features::newest().has(one.feature)) continue;
+    GroupConfig older{.features = {Features::newest().bits & ~(1ULL << std::to_underlying(one.feature))}};
+    std::string key = fmt::format("feature_{}", one.name);
+    std::ignore = change_setting(older, key, "1", 1);  // It also complains that there are no sealers.
+    if (older.features.has(one.feature)) keys.push_back(std::move(key));
+  }
+  return keys;
 }
 
 std::vector<std::string> names_of_changes() {

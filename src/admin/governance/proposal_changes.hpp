@@ -14,6 +14,9 @@ namespace hanse::admin {
 // Errors: bad_request, which says what the change takes.
 Result<std::vector<precompiled::ProposedChange>> read_changes(std::span<const std::string> words);
 
+// Returns the settings that give a group the features of a new one, in an order in which they can be applied.
+std::vector<std::string> protection_keys();
+
 std::vector<std::string> names_of_changes();
 std::string help_of_changes();  // each with its values
 

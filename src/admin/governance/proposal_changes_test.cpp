@@ -51,5 +51,14 @@ TEST(ProposalChanges, AnAccountKeepsItsAddressWhateverItsStatus) {
   }
 }
 
+TEST(ProposalChanges, ProtectionsAreTheFeaturesOfANewGroupThatAVoteCanEnable) {
+  const std::vector<std::string> keys = protection_keys();
+  EXPECT_LE(keys.size(), precompiled::kChangesMax);
+  EXPECT_LT(std::ranges::find(keys, "feature_execution_v2"), std::ranges::find(keys, "feature_payment_ids"));
+  EXPECT_EQ(std::ranges::count(keys, "feature_payment_ids"), 1);
+  for (const char* other : {"feature_sharding", "feature_evm_osaka", "feature_adjustable_limits"})
+    EXPECT_EQ(std::ranges::count(keys, other), 0) << other;
+}
+
 }  // namespace
 }  // namespace hanse::admin

@@ -17,6 +17,7 @@
 #include "admin/process/quorum_check.hpp"
 #include "base/hex.hpp"
 #include "client/requests/abi_text.hpp"
+#include "client/requests/accepting_client.hpp"
 #include "client/requests/built_in_calls.hpp"
 #include "keys/key_file.hpp"
 #include "node/config/paths.hpp"
@@ -80,6 +81,7 @@ Result<std::vector<KeyPair>> signing_keys(const GovernedGroup& group, const Prop
 }
 
 // Fails with Code::refused if the votes of `keys` would pass the proposal and cost the group its quorum or history.
+// The node checks each vote too, unless it runs release 0.4.0.
 Result<void> check_deciding_vote(const ProposalRequest& request, const GovernedGroup& group,
                                  const precompiled::CommitteeProposal& proposal, std::span<const KeyPair> keys) {
   if (request.accepted.has(Risk::outage) && request.accepted.has(Risk::data_loss)) return {};
@@ -145,8 +147,12 @@ Result<GovernedGroup> connect_to_group(const ProposalRequest& request) {
 
 Result<GovernedGroup> find_governed_group(const ProposalRequest& request) {
   auto group = TRY(connect_to_group(request));
+  group.client = client::accept_risks(std::move(group.client), request.accepted);
   if (!TRY(is_governed(*group.client)))
-    return fail(Code::not_supported, "group {} has no committee: anyone can change its members and settings", group.id);
+    return fail(
+        Code::not_supported,
+        "group {} has no committee: anyone can change its members and settings. Create one with `hanse committee new`",
+        group.id);
   group.committee = TRY(ask_committee(*group.client));
   return group;
 }
@@ -176,6 +182,26 @@ Result<ProposalReport> proposal_new(const ProposalRequest& request) {
   auto report = report_proposal(group, made, ProposalDetail::effect);
   if (report) report->warnings = describe_other_memberships(group.nodes, group.id, changes) + warning;
   return report;
+}
+
+Result<std::optional<ProposalReport>> proposal_protect(const ProposalRequest& request) {
+  const GovernedGroup group = TRY(find_governed_group(request));
+  ProposalRequest proposal = request;
+  if (group.committee.rules < kNewestCommitteeRules) {
+    proposal.what = "committee-rules";
+    proposal.values = {std::to_string(kNewestCommitteeRules)};
+    auto report = TRY(proposal_new(proposal));
+    report.warnings += "\nOnce this proposal has passed, run this command again to propose the features.";
+    return report;
+  }
+  proposal.what = "setting";
+  for (const std::string& key : protection_keys()) {
+    if (TRY(client::ask_setting(*group.client, key)) == "1") continue;
+    if (!proposal.values.empty()) proposal.values.insert(proposal.values.end(), {"and", "setting"});
+    proposal.values.insert(proposal.values.end(), {key, "1"});
+  }
+  if (proposal.values.empty()) return std::nullopt;
+  return TRY(proposal_new(proposal));
 }
 
 Result<ProposalReport> proposal_vote(const ProposalRequest& request) {

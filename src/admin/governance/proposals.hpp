@@ -54,6 +54,9 @@ Result<GovernedGroup> find_governed_group(const ProposalRequest& request);
 // Proposes `what` with `values` and casts one vote. Unless an outage is accepted, it fails if the change would stall
 // the group.
 Result<ProposalReport> proposal_new(const ProposalRequest& request);
+// Proposes, like proposal_new(), every feature that a new group has and this one can still enable. A committee that
+// cannot make several changes together is asked to upgrade its rules instead. Returns nothing if nothing is missing.
+Result<std::optional<ProposalReport>> proposal_protect(const ProposalRequest& request);
 // Votes on proposal `id` with every key. Unless an outage is accepted, it fails if the vote would cost the group its
 // quorum.
 Result<ProposalReport> proposal_vote(const ProposalRequest& request);

@@ -11,6 +11,7 @@
 #include "base/config_file.hpp"
 #include "base/hex.hpp"
 #include "base/utc_time.hpp"
+#include "client/requests/accepting_client.hpp"
 #include "client/requests/built_in_calls.hpp"
 #include "computing/precompiled/governance/members.hpp"
 #include "keys/device/device_key.hpp"
@@ -132,6 +133,12 @@ Result<ActReport> send_act(const ActRequest& request, const LocalGroup& group, c
   return ActReport{text + done, act.act, standing, sent.block_number};
 }
 
+Result<LocalGroup> find_acting_group(const ActRequest& request, const std::string& id) {
+  auto group = TRY(find_local_group(request.folder, id));
+  group.client = client::accept_risks(std::move(group.client), request.accepted);
+  return group;
+}
+
 Result<ActReport> save_act(const LocalGroup& group, const SignedAct& act, const std::string& file) {
   const auto standing = TRY(check_act(*group.client, act));
   auto text = TRY(explain_act(group, act.act));
@@ -183,7 +190,7 @@ Result<ActReport> committee_new(const ActRequest& request) {
 }
 
 Result<ActReport> node_suspend(const ActRequest& request) {
-  const auto group = TRY(find_local_group(request.folder, request.group));
+  const auto group = TRY(find_acting_group(request, request.group));
   const auto node = TRY(node_named(group, request.node));
   const auto keys = TRY(keys_of_sealers(group));
   SealersAct act;
@@ -207,7 +214,7 @@ Result<ActReport> committee_sign(const ActRequest& request, const std::function<
 
 Result<ActReport> committee_send(const ActRequest& request) {
   const auto act = TRY(load_signed_acts(request.files));
-  const auto group = TRY(find_local_group(request.folder, act.act.group_id));
+  const auto group = TRY(find_acting_group(request, act.act.group_id));
   return send_act(request, group, act, "ask more operators to sign with `hanse committee sign`");
 }
 

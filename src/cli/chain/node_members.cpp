@@ -18,16 +18,18 @@ std::string_view describe_step(Step step) {
 
 std::string membership_text(const MembershipResult& result, const std::string& folder) {
   std::string text;
-  for (const auto& [before, sealers, proposal] : result.groups) {
+  for (const auto& [before, sealers, proposal, governor] : result.groups) {
     if (proposal) text += fmt::format("proposal {} is still open: ", proposal->id);
     text += fmt::format("{} {} in group {}: {}\n", result.node, describe_step(result.step), before.group,
                         change_text(before.members.sealers, sealers, before.members.voting));
+    if (governor) text += fmt::format("  its governor {} leaves the committee\n", to_hex0x(*governor));
     if (proposal) text += fmt::format("  {}\n", proposal->votes);
   }
   if (!result.is_decided()) text += fmt::format("Governors vote with `hanse proposal vote {} ID`.\n", folder);
-  if (result.step == Step::leave)
+  const auto keeps_governor = [](const MembershipResult::Group& group) { return !group.governor; };
+  if (result.step == Step::leave && std::ranges::any_of(result.groups, keeps_governor))
     text +=
-        "Removal takes no vote from a governor key. If the node's keys were stolen, see "
+        "The node's governor, if it has one, keeps its vote. If the node's keys were stolen, see "
         "docs/operate/runbooks/network.md#stolen-node-key\n";
   if (result.has_remote_standby)
     text += "The node's standby is on another machine. Stop it there with `hanse chain stop`.\n";
@@ -41,7 +43,7 @@ std::string membership_json(const MembershipResult& result) {
   JsonWriter json;
   json.begin_object().key("node").text(result.node).key("became").text(describe_step(result.step));
   json.key("groups").begin_array();
-  for (const auto& [before, sealers, proposal] : result.groups) {
+  for (const auto& [before, sealers, proposal, governor] : result.groups) {
     const GroupMembers& members = before.members;
     json.begin_object().key("id").text(before.group).key("node_id").text(to_hex(before.id));
     json.key("sealers_before").number(std::uint64_t{members.sealers.size()});
@@ -49,6 +51,7 @@ std::string membership_json(const MembershipResult& result) {
     json.key("sealers").number(std::uint64_t{sealers.size()});
     json.key("may_fail").number(std::uint64_t{may_fail(sealers, members.voting)});
     if (proposal) json.key("proposal").number(proposal->id);
+    if (governor) json.key("removed_governor").hex(*governor);
     json.end_object();
   }
   return json.end_array().end_object().take();
@@ -126,8 +129,11 @@ void add_node_members(Commands& commands, Command& node) {
   }
   add_named("demote", "demote a sealer to observer",
             [](const MembershipRequest& each) { return change_membership(each, Step::observe); });
-  add_named("remove", "remove a node from the chain and stop it; its directory is kept",
-            [](const MembershipRequest& each) { return change_membership(each, Step::leave); });
+  auto [removing, removal] =
+      add_named("remove", "remove a node from the chain and stop it; its directory is kept",
+                [](const MembershipRequest& each) { return change_membership(each, Step::leave); });
+  removing.add_flag("--keep-governor", removal->keeps_governor,
+                    "let the node's governor keep its vote, even if it has no other node in DIR");
   add_node_replace_keys(commands, node);
 }
 

@@ -6,6 +6,7 @@
 #include "base/text_encoding.hpp"
 #include "cli/client/rpc_options.hpp"
 #include "cli/command.hpp"
+#include "cli/parser/risks.hpp"
 #include "cli/projects/project_commands.hpp"
 #include "cli/shell/commands.hpp"
 #include "client/projects/deployment.hpp"
@@ -209,6 +210,7 @@ void add_contract(Commands& commands) {
   add_target(sending, *options);
   add_signer(sending, *options);
   add_endpoint_options(sending, options->endpoint);
+  add_risks(sending, options->accepted, {kOutageRisk, kHistoryRisk, kIrreversibleRisk});
   sending.add_flag(
       "--check-code", options->checks_code,
       "fail if the return value is negative; FISCO BCOS built-in contracts report errors as negative values");

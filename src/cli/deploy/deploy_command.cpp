@@ -133,7 +133,7 @@ void add_deploy_vote(Commands& commands, Command& noun) {
   add_deployment_argument(verb, options->path);
   verb.add_option("--group", options->group, "group ID (default: the first group)");
   verb.add_flag("--against", options->disagrees, "vote against the proposal");
-  add_risks(verb, options->accepted, {kOutageRisk});
+  add_risks(verb, options->accepted, {kOutageRisk, kHistoryRisk, kIrreversibleRisk});
 }
 
 void add_deploy_agent(Commands& commands, Command& noun) {

@@ -118,6 +118,10 @@ Answer render_proposal(const ProposalReport& report) {
   return {text + report.warnings, json.take()};
 }
 
+Answer render_protection(const std::optional<ProposalReport>& report) {
+  return report ? render_proposal(*report) : Answer{"the group has every feature that it can enable", "{}"};
+}
+
 Answer render_proposals(const ProposalList& list) {
   std::string text;
   JsonWriter json;
@@ -201,7 +205,12 @@ void add_proposal(Commands& commands) {
       "vote", "vote with every governance key in DIR that has not yet voted; the deciding vote applies the proposal",
       "hanse proposal vote /tmp/chain 3", proposal_vote, render_proposal, true, true);
   voting.add_flag("--against", options->disagrees, "vote against the proposal");
-  for (Command* app : {&fresh, &voting}) add_risks(*app, options->accepted, {kOutageRisk, kHistoryRisk});
+  for (Command* app : {&fresh, &voting})
+    add_risks(*app, options->accepted, {kOutageRisk, kHistoryRisk, kIrreversibleRisk});
+  Command& protecting =
+      add("protect", "propose every feature that new groups have and this group lacks",
+          "hanse proposal protect /tmp/chain --accept irreversible", proposal_protect, render_protection, true, false);
+  add_risks(protecting, options->accepted, {kOutageRisk, kIrreversibleRisk});
   add("list", "list recent proposals", "hanse proposal list /tmp/chain", proposal_list, render_proposals, false, false)
       .add_flag("--all", options->all, "list all proposals");
   add("show", "show a proposal's changes and votes", "hanse proposal show /tmp/chain 3", proposal_show, render_proposal,

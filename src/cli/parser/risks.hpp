@@ -14,6 +14,7 @@ struct RiskOption {
 };
 inline constexpr RiskOption kOutageRisk{Risk::outage, "a group or channel may lose its quorum and stop"};
 inline constexpr RiskOption kHistoryRisk{Risk::data_loss, "no remaining member may have the group's old blocks"};
+inline constexpr RiskOption kIrreversibleRisk{Risk::irreversible, "a feature or an abolition can never be undone"};
 
 // A risk that is accepted for one thing at a time, with `--accept kind:NAME`.
 struct NamedRiskOption {

@@ -7,6 +7,7 @@
 #include "access/sdk/rejection.hpp"
 #include "base/hex.hpp"
 #include "codec/json_document.hpp"
+#include "protocol/ports/accepted_risks.hpp"
 #include "protocol/ports/dropped_message.hpp"
 #include "protocol/status.hpp"
 
@@ -64,6 +65,7 @@ constexpr KnownError kKnownErrors[] = {
     {"nonce too high", Verdict::unknown, Code::nonce_too_high},
     {"limit exceeded", Verdict::unknown, Code::rate_limited},
     {"access denied", Verdict::rejected, Code::refused},
+    {kUnacceptedRisk, Verdict::rejected, Code::refused},
     {"insufficient funds", Verdict::rejected, Code::insufficient_funds},
     {"exceeds block gas limit", Verdict::rejected, Code::gas_limit_too_high},
     {"block limit", Verdict::rejected, Code::block_limit_failed},

@@ -9,6 +9,7 @@
 #include "base/hex.hpp"
 #include "base/text_encoding.hpp"
 #include "client/requests/abi_text.hpp"
+#include "client/requests/accepting_client.hpp"
 #include "client/requests/built_in_calls.hpp"
 #include "client/requests/contract_code.hpp"
 #include "client/requests/node_queries.hpp"
@@ -215,6 +216,7 @@ Result<Outcome> contract_deploy(const ContractRequest& options, const Notify& no
 
 Result<Outcome> contract_send(const ContractRequest& options) {
   auto prepared = TRY(prepare(options));
+  prepared.group = accept_risks(std::move(prepared.group), options.accepted);
   prepared.order.needs_output = options.checks_code;
   prepared.order.gas_limit_max = options.gas_limit_max;
   auto outcome = TRY(sign_and_send(*prepared.group, options, std::move(prepared.order)));

@@ -30,6 +30,7 @@ struct ContractRequest {
   std::vector<std::string> arguments;
   bool checks_code = false;                  // send
   std::uint64_t gas_limit_max = UINT64_MAX;  // send; see Order
+  Risks accepted = {};                       // send; see accepting_client.hpp
   std::vector<KnownContract> known;          // Their ABIs decode errors and events.
   AddressFinder find_address;                // If set, address arguments and a call's `from` may be names.
   Tracking tracking = {};                    // deploy, send. The default directory is the user's.

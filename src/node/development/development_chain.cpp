@@ -12,6 +12,7 @@
 #include "computing/tracing/console.hpp"
 #include "computing/vm/evm.hpp"
 #include "node/development/known_contracts.hpp"
+#include "node/group/admission/change_risks.hpp"
 #include "node/group/admission/summarize.hpp"
 #include "node/queries/state_point.hpp"
 #include "protocol/settings.hpp"
@@ -159,6 +160,7 @@ Result<Hash> DevelopmentChain::admit(Transaction transaction) {
   const auto body = std::make_shared<const Transaction>(std::move(transaction));
   TRY(check_transaction(view()->config(), *body));
   TRY(state::check_payment_tag(*view(), view()->config().features, body->sender, payment_tag_of(*body), body->hash));
+  TRY(check_change_risks(*body, *view(), {config_.key.public_key}, threads_.wall_ms()));
   const Transaction* const one = body.get();
   const auto summary = TRY(summarize({&one, 1}, *view(), threads_.wall_ms()));
   if (const auto refused = pool_->add(summary.front(), threads_.wall_ms(), true, false))

@@ -10,6 +10,7 @@
 #include "base/hex.hpp"
 #include "base/plant.hpp"
 #include "codec/tars.hpp"
+#include "node/group/admission/change_risks.hpp"
 #include "node/group/group_host_private.hpp"
 #include "node/group/restore.hpp"
 
@@ -128,8 +129,17 @@ void GroupHost::Impl::start_incoming() {
   const auto core_is_behind = [this] { return inbox.full() || peer_bytes > kPeerBytesMax; };
   const auto pool_full = [this] { return pool_is_full.load(); };
   const auto to_core = [this](group::Event event) { tell_core(std::move(event)); };
+  const auto check_risks = [this](const Transaction& tx) {
+    std::unique_lock lock(status_mutex);
+    MemberFacts facts{config.key.public_key, core_status.peers, core_status.silent};
+    if (core_status.condition == group::Condition::halted || ordering::is_silent(core_status.condition))
+      facts.non_voting.push_back(facts.self);
+    lock.unlock();
+    return check_change_risks(tx, *ledger->view(), facts, runtime.wall_ms());
+  };
   admission = std::make_unique<Admission>(name.suite, *ledger, bodies, hints, runtime, metrics,
-                                          AdmissionRoutes{core_is_behind, pool_full, to_core}, log, config.executors);
+                                          AdmissionRoutes{core_is_behind, pool_full, to_core, check_risks}, log,
+                                          config.executors);
   incoming = std::make_unique<Incoming>(
       name,
       IncomingRoutes{

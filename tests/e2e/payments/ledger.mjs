@@ -96,7 +96,7 @@ export async function vote(chain) {
     await assert.rejects(rpc(url, 'eth_sendRawTransaction', await sign(url, 0, { accessList: accessListOf('a') })), /feature_payment_ids/);
     assert.match(await doctor(), /does not record payment IDs/);
     const [before] = await pay();
-    chain.run('proposal', 'new', chain.dir, 'setting', 'feature_payment_ids', '1');
+    chain.run('proposal', 'new', chain.dir, 'setting', 'feature_payment_ids', '1', '--accept', 'irreversible');
     const hashes = await pay();
     assert.deepEqual(hashes, [before, (await rpc(url, 'hanse_getPayment', service.account, 'after')).transactionHash]);
     assert.equal(await balanceOf(url, payee(0)), 2);

@@ -101,7 +101,7 @@ const adjustedLimits = {
     run(`chain new limits --nodes 1 ${portOptions(10)}`);
     this.open();
     for (const setting of ['feature_adjustable_limits 1', 'code_size_limit 40000', `declared_gas_limit ${2n ** 41n}`])
-      assert.equal(json(`proposal new limits setting ${setting}`).status, 'passed');
+      assert.equal(json(`proposal new limits setting ${setting} --accept irreversible`).status, 'passed');
     await this.resume();
   },
   open: () => run('chain start limits'),

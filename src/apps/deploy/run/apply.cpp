@@ -153,7 +153,7 @@ class Run {
   const ApplyOptions& options_;
   const ReportProgress& report_;
   Fleet fleet_{deployment_, Fleet::Access::write};
-  StepRunner runner_{deployment_, fleet_};
+  StepRunner runner_{deployment_, fleet_, options_.accepted};
   std::map<std::string, std::string> archives_;
   LocalState local_;
   Clock::time_point changed_at_;

@@ -19,6 +19,7 @@
 #include "apps/deploy/run/site_authorities.hpp"
 #include "base/hex.hpp"
 #include "base/utc_time.hpp"
+#include "client/requests/accepting_client.hpp"
 #include "node/journal/folder_writer.hpp"
 #include "os/files.hpp"
 
@@ -217,9 +218,11 @@ Result<std::string> StepRunner::install(const Step& step, const LocalState& loca
 }
 
 Result<std::string> StepRunner::vote(const Step& step) const {
-  const auto client =
-      TRY(connect_through_agents(fleet_, deployment_, step.group, *deployment_.find_process(step.process),
-                                 deployment_.find_process(step.witness)));
+  auto connected = TRY(connect_through_agents(fleet_, deployment_, step.group, *deployment_.find_process(step.process),
+                                              deployment_.find_process(step.witness)));
+  Risks accepted = accepted_;
+  accepted.add(Risk::outage);  // The plan has checked the quorum, with what all hosts report.
+  const auto client = client::accept_risks(std::move(connected), accepted);
   const auto key = TRY(admin::load_governor(deployment_.directory, client->suite()));
   if (step.proposal.empty()) return approve_group(*client, key, step, deployment_.directory);
   const auto committee = TRY(admin::ask_committee(*client));

@@ -11,7 +11,8 @@ namespace hanse::deploy {
 class StepRunner {
  public:
   // All arguments must outlive the runner.
-  StepRunner(const Deployment& deployment, const Fleet& fleet) : deployment_(deployment), fleet_(fleet) {}
+  StepRunner(const Deployment& deployment, const Fleet& fleet, Risks accepted = {})
+      : deployment_(deployment), fleet_(fleet), accepted_(accepted) {}
 
   // Runs the step and returns a remark for the operator, which may be empty. It is thread-safe.
   Result<std::string> run(const Step& step, const LocalState& local);
@@ -31,6 +32,7 @@ class StepRunner {
 
   const Deployment& deployment_;
   const Fleet& fleet_;
+  const Risks accepted_;
   std::mutex authorities_mutex_;
   std::map<std::string, admin::Authority> authorities_;  // Each is opened once, because it may ask for a password.
 };

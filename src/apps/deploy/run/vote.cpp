@@ -11,6 +11,7 @@
 #include "apps/deploy/plan/availability.hpp"
 #include "apps/deploy/run/organisation_directory.hpp"
 #include "apps/deploy/run/remote_group.hpp"
+#include "client/requests/accepting_client.hpp"
 
 namespace hanse::deploy {
 namespace {
@@ -40,8 +41,9 @@ Result<std::string> vote_on_proposal(const Deployment& deployment, const VoteReq
   const Context context{deployment, local, hosts, options};
   const auto view = context.view_of(group);
   if (!view) return fail(Code::unreachable, "no node serves group {}; run `hanse deploy status`", group);
-  const auto client =
-      TRY(connect_through_agents(fleet, deployment, group, *view->node, context.witness_for(*view, group)));
+  const auto client = client::accept_risks(
+      TRY(connect_through_agents(fleet, deployment, group, *view->node, context.witness_for(*view, group))),
+      request.accepted);
   const auto key = TRY(admin::load_governor(deployment.directory, client->suite()));
   const auto committee = TRY(admin::ask_committee(*client));
   const auto before = TRY(admin::ask_proposal(*client, committee, request.proposal)).proposal;

@@ -12,6 +12,7 @@
 #include "computing/executor/begin_block.hpp"
 #include "node/executors/remote_signers.hpp"
 #include "node/group/admission/summarize.hpp"
+#include "protocol/ports/accepted_risks.hpp"
 #include "protocol/transactions/identity.hpp"
 #include "protocol/transactions/replay_protection.hpp"
 #include "storage/commitment/nodes_on_ways.hpp"
@@ -375,6 +376,9 @@ void Admission::check(std::span<Item> items, const ledger::LedgerView& view) con
 
 void Admission::finish(AdmitFromClient& job, std::span<Item> items) {
   Item& item = items.front();
+  // A transaction that this node has already may be in its pool, so its sender must not hear that it was rejected.
+  if (item.body && routes_.check_risks && can_change_group(**item.body) && !bodies_.find((*item.body)->identity))
+    if (const auto safe = routes_.check_risks(**item.body); !safe) item.body = pass(safe);
   if (!item.body) metrics_.refused_transactions.add();
   else bodies_.add({&*item.body, 1});
   const bool good = item.body.has_value();

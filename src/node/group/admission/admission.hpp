@@ -55,6 +55,8 @@ struct AdmissionRoutes {                                   // on the admission s
   std::function<bool()> core_is_behind;                    // nothing is taken meanwhile
   std::function<bool()> pool_is_full;                      // nothing of clients is even looked at meanwhile
   std::function<void(group::Event)> to_core;               // in the order of arrival
+  // Can reject a valid transaction from a client, but never one from a peer (change_risks.hpp).
+  std::function<Result<void>(const Transaction&)> check_risks = {};
 };
 
 class Admission {

@@ -9,7 +9,6 @@ import org.fisco.bcos.sdk.v3.contract.auth.po.AccessStatus;
 import org.fisco.bcos.sdk.v3.contract.auth.po.AuthType;
 import org.fisco.bcos.sdk.v3.crypto.CryptoSuite;
 import org.fisco.bcos.sdk.v3.crypto.keypair.CryptoKeyPair;
-import org.fisco.bcos.sdk.v3.model.RetCode;
 import org.fisco.bcos.sdk.v3.transaction.manager.TransactionProcessorFactory;
 import org.fisco.bcos.sdk.v3.transaction.model.dto.TransactionResponse;
 
@@ -19,7 +18,6 @@ final class Rights {
     private static final int DENIED = 18;
     private static final int CONTRACT_FROZEN = 21;
     private static final int ACCOUNT_FROZEN = 22;
-    private static final int ACCOUNT_ABOLISHED = 23;
 
     private static final String ABI =
             "[{\"type\":\"function\",\"name\":\"touch\",\"inputs\":[],\"outputs\":[],\"stateMutability\":\"nonpayable\"}]";
@@ -87,13 +85,8 @@ final class Rights {
         checks.that("the SDK sees that", !governors.get(0).accountAvailable(who), who);
         checks.code("another one lifts it", 0, () -> governors.get(1).setAccountStatus(who, AccessStatus.Normal));
         checks.equal("and the account is free", 0, touch(at).getReturnCode());
-        RetCode proposed = governors.get(0).setAccountStatus(who, AccessStatus.Abolish);
-        checks.that("abolishing it is proposed", proposed.getMessage().contains("more governors must approve"), proposed);
-        governors.get(1).setAccountStatus(who, AccessStatus.Abolish);
-        checks.equal("two of four do not decide that", 0, touch(at).getReturnCode());
-        checks.code("three do", 0, () -> governors.get(2).setAccountStatus(who, AccessStatus.Abolish));
-        checks.refused("for good", "^" + ACCOUNT_ABOLISHED + " .*Account is abolished", () -> touch(at));
-        checks.refused("whoever regrets it", "already abolish", () -> governors.get(0).setAccountStatus(who, AccessStatus.Normal));
+        checks.refused("abolishing it needs a command", "hanse contract send .* --accept irreversible",
+                () -> governors.get(0).setAccountStatus(who, AccessStatus.Abolish));
     }
 
     private void pass(java.math.BigInteger proposal) throws Exception {
