@@ -80,7 +80,7 @@ async function formOutlasts(page, chain, hanse) {
 
   // The click is under way as the login ends.
   await page.route('**/set-label', async route => {
-    await hanse('save-user name=dora role=developer password=@secret');
+    await hanse('save-user name=dora role=developer password=@secret --accept overwrite');
     await route.continue();
   }, { times: 1 });
   await press(page, 'Save label');

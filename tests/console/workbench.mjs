@@ -4,7 +4,7 @@
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { choose, look, press, see, type, withBrowser } from './browser.mjs';
-import { saved, utf16, webPackage, withDev } from './nodes.mjs';
+import { api, saved, utf16, webPackage, withDev } from './nodes.mjs';
 
 const kProjectLabel = 'Project (saved in this browser as you type)', kOpenLabel = 'Open a template or a saved file';
 const kHeader = '// SPDX-License-Identifier: MIT\npragma solidity ^0.8.24;\n';
@@ -83,9 +83,10 @@ async function warnsAboutSharedFiles(page, zip) {
   await press(page, 'lib/Supply.sol');
   await press(page, 'Save to node');
   await see(page, 'Remove from node');
+  await api(new URL(page.url()).origin, 'save-source', { name: 'lib/Supply.sol', text: '// of a colleague', accept: 'overwrite' });
   await press(page, 'Save to node');
-  await see(page.getByRole('dialog'), 'The node already has a lib/Supply.sol');
-  await press(page, 'Replace');
+  await see(page.getByRole('dialog'), "'lib/Supply.sol' already exists");
+  await press(page, 'Proceed anyway');
   await page.getByRole('dialog').waitFor({ state: 'detached' });
   await answer(page, 'Delete file');
   await press(page, 'Compile');

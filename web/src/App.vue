@@ -3,10 +3,11 @@
 <script setup lang="ts">
 import { computed, ref, watch, watchEffect } from 'vue';
 import { RouterLink, RouterView, useRoute } from 'vue-router';
-import { isOffline } from './api/client';
+import { isOffline, userChanges } from './api/client';
 import { group, indexProgress, link, offers, session, status, statusError } from './api/node';
 import ErrorNote from './components/ErrorNote.vue';
 import LoginDialog from './components/LoginDialog.vue';
+import RiskDialog from './components/RiskDialog.vue';
 import TopBar from './components/TopBar.vue';
 import './icons.css';
 import mark from './mark.svg';
@@ -87,9 +88,11 @@ watch(
         </label>
         <h1>{{ title }}</h1>
         <ErrorNote v-if="!isOffline && !route.meta.page?.isOfNode" :error="statusError" />
-        <RouterView v-if="canShow" :key="group + route.path" />
+        <!-- A new user gets a new page, which locks the wallets and clears the forms of the previous one. -->
+        <RouterView v-if="canShow" :key="`${userChanges} ${group}${route.path}`" />
       </main>
     </div>
     <LoginDialog />
+    <RiskDialog />
   </NConfigProvider>
 </template>

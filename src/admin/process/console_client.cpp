@@ -80,10 +80,11 @@ Result<std::string> call_console(const ConsoleRequest& options, const Notify& no
     return fail(response.error(), "cannot reach the console: {}; is the node running?", response.error().text);
   const auto answer = nlohmann::json::parse(response->body, nullptr, false);
   if (answer.is_discarded()) return fail(Code::refused, "{}", printable(trimmed(response->body)));
-  if (response->status != 200)
-    return fail(static_cast<Code>(answer.at("error").value("code", 1)), "{}",
-                printable(answer.at("error").value("text", "")));
-  return response->body;
+  if (response->status == 200) return response->body;
+  const nlohmann::json& fields = answer.at("error");
+  Error error{static_cast<Code>(fields.value("code", 1)), printable(fields.value("text", ""))};
+  for (const std::string& risk : fields.value("risks", std::vector<std::string>())) error.risks.add(risk);
+  return std::unexpected(std::move(error));
 }
 
 }  // namespace hanse::admin

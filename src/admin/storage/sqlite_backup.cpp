@@ -99,7 +99,7 @@ Result<void> restore_console(const std::string& source, const std::string& node_
   if (disabled > 0)
     notify(
         fmt::format("warning: the passwords of {} console user(s) are disabled, because users may have been removed "
-                    "after the backup; set new ones with `hanse console {} save-user`",
+                    "after the backup; set new ones with `hanse console {} save-user --accept overwrite`",
                     disabled, node_folder));
   TRY(set_aside_sqlite_log(folder / "console.db", notify));
   const fs::path ready = console_file_in(scratch.path());

@@ -11,13 +11,15 @@ namespace {
 constexpr std::size_t kAnonymousBodyMax = 8u << 10;
 
 net::HttpResponse refusal(int status, const Error& error) {
-  net::HttpResponse response{
-      .status = status, .body = json_text({{"error", {{"code", static_cast<int>(error.code)}, {"text", error.text}}}})};
+  Json fields{{"code", static_cast<int>(error.code)}, {"text", error.text}};
+  if (error.risks != Risks()) fields["risks"] = error.risks.names();
+  net::HttpResponse response{.status = status, .body = json_text({{"error", std::move(fields)}})};
   if (status == 401) response.fields.push_back({"WWW-Authenticate", "Bearer"});
   return response;
 }
 
 net::HttpResponse refusal(const Error& error) {
+  if (error.risks != Risks()) return refusal(409, error);
   switch (error.code) {
     case Code::not_found:
     case Code::group_not_found:

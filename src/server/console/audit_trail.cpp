@@ -9,6 +9,7 @@ namespace hanse::console {
 namespace {
 
 constexpr std::string_view kRowCursorPrefix = "row-";
+constexpr char kDetailKey[] = "detail";  // Holds AuditNote::detail among a row's arguments.
 constexpr std::int64_t kNoLimit = std::numeric_limits<std::int64_t>::max();
 
 // A temporary trigger belongs to this connection, so the rows that another run or release adds are not marked.
@@ -48,6 +49,7 @@ Json row_entry_json(const Json& row) {
   AuditedRequest request{.method = row.value("method", ""), .is_denied = row.at("kind") == "denial"};
   if (auto arguments = parse_json(row.value("arguments", "")); arguments && arguments->is_object())
     request.arguments = std::move(*arguments);
+  request.note.detail = take_argument(request.arguments, kDetailKey);
   if (const std::string error = row.value("error", ""); !error.empty()) request.error = Error{Code::internal, error};
   const Visitor visitor{.name = row.value("name", ""), .address = row.value("address", "")};
   return entry_json(audit_event_of(visitor, request), nullptr, row.value("at_ms", TimeMs{0}), 1);
@@ -135,7 +137,9 @@ void AuditTrail::record(const Visitor& visitor, const AuditedRequest& request, T
   // Rate-limited attempts get no row, because anyone could fill the disk with them.
   if (request.error && request.error->code == Code::rate_limited) return;
   const std::string& name = request.note.caller.empty() ? visitor.name : request.note.caller;
-  const std::string summary = json_text(request.arguments);
+  Json arguments = request.arguments;
+  if (!request.error && !request.note.detail.empty()) arguments[kDetailKey] = request.note.detail;
+  const std::string summary = json_text(arguments);
   std::string error = request.error ? request.error->text : "";
   if (request.error && !request.note.detail.empty()) error += "; " + request.note.detail;
   const auto written = database_.run("INSERT INTO audit VALUES (NULL, ?1, ?2, ?3, ?4, ?5, ?6)",

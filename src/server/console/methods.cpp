@@ -2,6 +2,8 @@
 // Copyright the Hanse authors
 #include "server/console/methods.hpp"
 
+#include "server/console/named_record.hpp"
+
 namespace hanse::console {
 
 namespace {
@@ -30,8 +32,8 @@ std::span<const Method> own_methods() {
       {"change-password", viewer, changes, {kPassword, {"new_password", Kind::secret}}, change_password, "change your password and end all your sessions"},
       {"users", admin, reads, {}, list_users, "list users and their roles",
        "[{name:text role:Role}]"},
-      {"save-user", admin, changes, {kName, {"role", Kind::choice, true, "viewer developer admin"}, {"password", Kind::secret, false}}, save_user, "create a user, or change a user's role or password"},
-      {"remove-user", admin, changes, {kName}, remove_user, "delete a user and end their sessions"},
+      {"save-user", admin, changes, {kName, {"role", Kind::choice, false, "viewer developer admin"}, {"password", Kind::secret, false}, kAcceptField}, save_user, "create a user, by default a viewer, or change a user's role or password"},
+      {"remove-user", admin, changes, {kName, kAcceptField}, remove_user, "delete a user and end their sessions"},
       {"external-users", admin, reads, {}, list_external_users, "list the users who are logged in through OIDC or LDAP",
        "[{name:text role:Role until_ms:integer}]"},
       {"end-sessions", admin, changes, {{"name", Kind::text}}, end_sessions, "end the sessions of an OIDC or LDAP user"},
@@ -93,7 +95,7 @@ std::span<const Method> own_methods() {
        "[{name:text author:text at_ms:integer}]"},
       {"source", viewer, reads, {kName}, source, "get a source file",
        "{name:text text:text author:text at_ms:integer}"},
-      {"save-source", developer, changes, {kName, {"text", Kind::text}}, save_source, "create or overwrite a source file"},
+      {"save-source", developer, changes, {kName, {"text", Kind::text}, kAcceptField}, save_source, "create or overwrite a source file"},
       {"remove-source", developer, changes, {kName}, remove_source, "delete a source file"},
 
       {"network", viewer, reads, {kGroup}, network, "get peer connections, rejection and traffic counters, and certificates", "Network"},
@@ -113,19 +115,19 @@ std::span<const Method> own_methods() {
        "{items:[PastAlert] older:integer|null raised:[Alert]}"},
       {"rules", viewer, reads, {}, rules, "list custom alert rules",
        "[{name:text metric:text comparison:'above'|'below' threshold:number for_s:integer}]"},
-      {"save-rule", admin, changes, {kName, {"metric"}, {"comparison", Kind::choice, true, "above below"}, {"threshold", Kind::decimal}, {"for_s", Kind::number, false}}, save_rule, "create or replace an alert rule; counters are evaluated as per-second rates"},
+      {"save-rule", admin, changes, {kName, {"metric", Kind::name, false}, {"comparison", Kind::choice, false, "above below"}, {"threshold", Kind::decimal, false}, {"for_s", Kind::number, false}, kAcceptField}, save_rule, "create or change an alert rule; a new rule needs `metric`, `comparison` and `threshold`; counters are evaluated as per-second rates"},
       {"remove-rule", admin, changes, {kName}, remove_rule, "delete an alert rule"},
       {"receivers", admin, reads, {}, receivers, "list alert receivers, without their secrets",
        "[{name:text kind:text url:text level:Level mail_to:text last_error:text}]"},
-      {"save-receiver", admin, changes, {kName, {"kind", Kind::choice, true, "webhook mail slack wecom dingtalk feishu"}, {"url", Kind::secret}, {"level", Kind::choice, false, "warning error"},
-       {"mail_from", Kind::name, false}, {"mail_to", Kind::name, false}, {"login", Kind::secret, false}, {"secret", Kind::secret, false}, {"ca_file", Kind::name, false}}, save_receiver,
-       "create or replace an alert receiver; `login` is name:password, `secret` is the DingTalk or Feishu signing secret, and `ca_file` is a PEM file on the node's machine"},
+      {"save-receiver", admin, changes, {kName, {"kind", Kind::choice, false, "webhook mail slack wecom dingtalk feishu"}, {"url", Kind::secret, false}, {"level", Kind::choice, false, "warning error"},
+       {"mail_from", Kind::name, false}, {"mail_to", Kind::name, false}, {"login", Kind::secret, false}, {"secret", Kind::secret, false}, {"ca_file", Kind::name, false}, kAcceptField}, save_receiver,
+       "create or change an alert receiver; a new receiver needs `kind` and `url`; `login` is name:password, `secret` is the DingTalk or Feishu signing secret, and `ca_file` is a PEM file on the node's machine"},
       {"remove-receiver", admin, changes, {kName}, remove_receiver, "delete an alert receiver"},
       {"test-receiver", admin, changes, {kName}, test_receiver, "send a test alert to a receiver"},
 
       {"exporters", viewer, reads, {}, exporters, "get the status of each registered exporter",
        "[{name:text url:text phase:text source:text|null sink:text|null exported_block:integer|null lag_blocks:integer|null lag_seconds:number|null error:text|null}]"},
-      {"save-exporter", admin, changes, {kName, {"url"}}, save_exporter, "register an exporter's monitoring address"},
+      {"save-exporter", admin, changes, {kName, {"url"}, kAcceptField}, save_exporter, "register an exporter's monitoring address"},
       {"remove-exporter", admin, changes, {kName}, remove_exporter, "remove an exporter from the list without stopping it"},
       {"reconcile-preview", developer, acts, {kName, {"file", Kind::data}, {"encoding", Kind::name, false}, {"separator", Kind::name, false}, {"sheet", Kind::name, false}, {"header_row", Kind::name, false}},
        reconcile_preview, "get the format, columns and first rows of a file of up to 4 MiB, like `hanse reconcile --preview`", "{*:any}"},

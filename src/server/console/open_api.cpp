@@ -86,7 +86,7 @@ Json web3_path_item(const Json& method) {
 Json components() {
   const Json response{
       {"description", "error response; `code` is stable, and `text` is a human-readable message that may change"},
-      {"content", with_schema(answer_schema("{error:{code:integer text:text}}"))}};
+      {"content", with_schema(answer_schema("{error:{code:integer text:text risks?:[text]}}"))}};
   return {{"securitySchemes", {{"token", {{"type", "http"}, {"scheme", "bearer"}}}}},
           {"schemas", named_schemas()},
           {"responses", {{"Error", response}}}};

@@ -92,7 +92,7 @@ export async function readAuditLog(page, { url, owner }) {
   await searchAudit(page, /Apply the login settings sign-in.ini Succeeded .*admin: LDAP group cn=others,/);
   if (option('shots', '')) await look(page, 'audit');
   await press(page, 'oidc:u-1001 (olga)');
-  await searchAudit(page, /^.* oidc:u-1001 \(olga\) .* carl Succeeded a new password was set; role: viewer$/);
+  await searchAudit(page, /^.* oidc:u-1001 \(olga\) .* carl Succeeded created with a new password; role: viewer$/);
   await choose(page, 'Period', 'dates');
   await type(page, 'Last day', '2020-01-01');
   await see(page, 'No matching entries in this period');

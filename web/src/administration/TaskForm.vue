@@ -121,8 +121,9 @@ async function submit(): Promise<void> {
     :is-open="isConfirming"
     @close="isConfirming = false">
     <p class="note warning">{{ descriptionOf(task.name) }}</p>
-    <p v-if="fields.force" class="note error">{{ labelOf('force') }}</p>
-    <p v-if="fields.lose_history" class="note error">{{ labelOf('lose_history') }}</p>
+    <template v-for="risk in ['force', 'lose_history', 'irreversible']" :key="risk">
+      <p v-if="fields[risk]" class="note error">{{ labelOf(risk) }}</p>
+    </template>
     <SameAs :command="confirmedCommand" is-open />
     <div class="row">
       <NButton type="primary" :disabled="!isConfirming" @click="action.run(start)">{{ t('Confirm', '确认') }}</NButton>

@@ -61,6 +61,11 @@ const LABELS: Record<string, { label: Text; hint?: Text | string; isAdvanced?: b
   init_required: { label: ['Require a call to Init', '要求先调用 Init'], isAdvanced: true },
   key_id: { label: ['Key ID', '密钥 ID'], hint: ['Default: all credentials', '默认为全部凭据'] },
   log_only: { label: ['Only log the requests that would be denied', '仅记录将被拒绝的请求'] },
+  irreversible: {
+    label: ['Proceed even if the change can never be undone', '即使该变更无法撤销也继续执行'],
+    isAdvanced: true,
+  },
+  keep_governor: { label: ['Let the node’s governor keep its vote', '保留该节点治理委员的投票权'], isAdvanced: true },
   lose_history: {
     label: ['Proceed even if no remaining member has the old blocks', '即使其余成员都没有历史区块也继续执行'],
     isAdvanced: true,

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// Calls of /api/v1. One that needs a login waits for it and is sent again, so a form keeps what was typed.
+// Calls of /api/v1. One that needs a login waits for it and is sent again if the same user logs in, so a form keeps
+// what was typed. One that the node rejects as risky is sent again if the user accepts the risks.
 import { ref, shallowRef } from 'vue';
 import { t } from '../text/language';
 
@@ -20,26 +21,52 @@ export const isOffline = ref(false);
 /** Changes when what was read before may not hold: after a login, or when the node is back. */
 export const generation = ref(0);
 export const wantedLogin = shallowRef<{ ended: Promise<boolean>; end: (goesOn: boolean) => void }>();
+export const wantedConsent = shallowRef<{ reason: string; risks: string[]; end: (accepts: boolean) => void }>();
 
 /** The console's address, with a final slash. A proxy may serve the console under a path. */
 export const home = new URL('.', location.href);
 // Consoles under different paths of one origin share the storage, but must not get each other's tokens.
 const TOKEN_KEY = home.pathname === '/' ? 'token' : `token ${home.pathname}`;
 
-export const token = (): string | null => localStorage.getItem(TOKEN_KEY);
+// The tab switches to a new token only once it knows whose it is, so that it never acts for one user as another.
+let tabToken = localStorage.getItem(TOKEN_KEY);
+export const token = (): string | null => tabToken;
 
-export function setToken(next: string | null): void {
-  if (next) localStorage.setItem(TOKEN_KEY, next);
-  else localStorage.removeItem(TOKEN_KEY);
-  takeToken();
+let user: string | undefined;
+/** Counts the changes of user. Whatever holds a user's keys or input must forget them when this changes. */
+export const userChanges = ref(0);
+
+/** Takes the name under which the tab is logged in, which is empty without a login. */
+export function noteUser(name: string): void {
+  if (user !== undefined && user !== name) {
+    wantedLogin.value?.end(false);
+    wantedConsent.value?.end(false);
+    userChanges.value++;
+  }
+  user = name;
 }
 
-function takeToken(): void {
+export async function setToken(next: string | null): Promise<void> {
+  if (next) localStorage.setItem(TOKEN_KEY, next);
+  else localStorage.removeItem(TOKEN_KEY);
+  await takeToken();
+}
+
+async function takeToken(): Promise<void> {
+  const next = localStorage.getItem(TOKEN_KEY);
+  const owner = next
+    ? await post('session', {}, next)
+        .then(response => response.json())
+        .catch(() => undefined)
+    : undefined;
+  if (next !== localStorage.getItem(TOKEN_KEY)) return;
+  tabToken = next;
+  noteUser(owner?.name ?? '');
   wantedLogin.value?.end(true);
   generation.value++;
 }
 addEventListener('storage', event => {
-  if (event.key === TOKEN_KEY) takeToken();
+  if (event.key === TOKEN_KEY || event.key === null) void takeToken();
 });
 
 /** False: the user declined. */
@@ -60,8 +87,18 @@ export function askForLogin(): Promise<boolean> {
   return wantedLogin.value.ended;
 }
 
-async function post(method: string, given: Arguments): Promise<Response> {
-  const headers: Record<string, string> = token() ? { Authorization: `Bearer ${token()}` } : {};
+/** Shows why the node considers a request risky. Throws unless the user accepts the risks. */
+export async function askForConsent(reason: string, risks: string[]): Promise<void> {
+  wantedConsent.value?.end(false);
+  const accepts = await new Promise<boolean>(end => {
+    wantedConsent.value = { reason, risks, end };
+  });
+  if (wantedConsent.value?.risks === risks) wantedConsent.value = undefined;
+  if (!accepts) throw new Error(t('Cancelled. Nothing was changed.', '已取消，未做任何更改。'));
+}
+
+async function post(method: string, given: Arguments, bearer = token()): Promise<Response> {
+  const headers: Record<string, string> = bearer ? { Authorization: `Bearer ${bearer}` } : {};
   const signal = AbortSignal.timeout(method === 'status' ? 5_000 : 70_000);
   try {
     const response = await fetch(`api/v1/${method}`, { method: 'POST', headers, signal, body: JSON.stringify(given) });
@@ -80,6 +117,10 @@ export async function call<Answer>(method: string, given: Arguments = {}): Promi
   if (!response.headers.get('Content-Type')?.includes('json'))
     throw new ApiError(await response.text(), response.status);
   const answer = await response.json();
-  if (!response.ok) throw new ApiError(answer.error.text, response.status);
-  return answer;
+  if (response.ok) return answer;
+  const { text, risks } = answer.error;
+  // A transaction accepts risks under its signature (keys/risks.ts).
+  if (!risks || method === 'send') throw new ApiError(text, response.status);
+  await askForConsent(text, risks);
+  return call(method, { ...given, accept: [given.accept ?? [], risks].flat().join() });
 }

@@ -4,7 +4,7 @@
 import { computed, ref, shallowRef, watch } from 'vue';
 import { withChecksum } from '../abi/checksum';
 import { messageOf, short, visible } from '../text/format';
-import { ApiError, askForLogin, call, generation, type Arguments } from './client';
+import { ApiError, askForLogin, call, generation, noteUser, token, type Arguments } from './client';
 import type { Providers, Role, Session, Status } from './types';
 
 export const group = ref('');
@@ -79,6 +79,7 @@ export async function fetchSession(): Promise<Session> {
 export async function readSession(): Promise<void> {
   let known = await fetchSession();
   while (known.role === 'none') {
+    if (!token()) session.value = undefined; // An expired login keeps its page, because its user may continue.
     await askForLogin();
     known = await fetchSession();
   }
@@ -89,6 +90,7 @@ export async function readSession(): Promise<void> {
     )
   )
     location.reload();
+  noteUser(known.name);
   session.value = known;
   if (!group.value || group.value === '-') group.value = known.groups?.[0]?.id ?? '';
 }

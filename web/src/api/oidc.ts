@@ -56,7 +56,7 @@ export async function finishOidcLogin(): Promise<void> {
       code: query.get('code'),
       error: query.get('error'),
     };
-    setToken((await call<{ token: string }>('login-oidc', given)).token);
+    await setToken((await call<{ token: string }>('login-oidc', given)).token);
   } catch (error) {
     oidcError.value = messageOf(error);
     void askForLogin();

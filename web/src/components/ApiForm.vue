@@ -1,8 +1,8 @@
 <!-- SPDX-License-Identifier: Apache-2.0 -->
 <!-- Copyright the Hanse authors -->
 <script setup lang="ts">
-// A form for one method of /api/v1. Fields that stay empty are left out.
-import { computed, reactive } from 'vue';
+// A form for one method of /api/v1. Fields that stay empty are left out, so they keep their stored values.
+import { computed, reactive, watch } from 'vue';
 import { call, type Arguments } from '../api/client';
 import { consoleCommand, request } from '../api/equivalents';
 import { useAction } from '../api/query';
@@ -29,15 +29,29 @@ const props = defineProps<{
   button: string;
   fixed?: Arguments;
   command?: (given: Arguments) => string;
+  stored?: (name: string) => object | undefined; // Finds the record that the form would change.
 }>();
 const emit = defineEmits<{ done: [answer: unknown] }>();
 
-const values = reactive(
-  Object.fromEntries(props.fields.map(field => [field.name, field.first ?? [field.choices?.[0] ?? ''].flat()[0]])),
-);
+const initialOf = (field: FormField): string => field.first ?? [field.choices?.[0] ?? ''].flat()[0];
+const values = reactive(Object.fromEntries(props.fields.map(field => [field.name, initialOf(field)])));
+
+const record = computed(() => props.stored?.(values.name.trim()) as Record<string, string> | undefined);
+// A field that is never empty shows the stored value until the user edits it. Its default would change the record.
+const edited = new Set<string>();
+watch(record, stored => {
+  for (const field of props.fields)
+    if (initialOf(field) && !edited.has(field.name))
+      values[field.name] = String(stored?.[field.name] ?? initialOf(field));
+});
 const shown = computed(() => props.fields.filter(field => field.when?.(values) ?? true));
+// These apply to the stored record, but not to what it becomes.
+const dropped = computed(() =>
+  props.fields.filter(field => record.value && field.when?.(record.value) && !field.when(values)),
+);
 const given = computed(() => ({
   ...props.fixed,
+  ...Object.fromEntries(dropped.value.map(field => [field.name, ''])),
   ...Object.fromEntries(shown.value.map(field => [field.name, values[field.name] || undefined])),
 }));
 const action = useAction();
@@ -46,6 +60,7 @@ const submit = (): Promise<void> =>
   action.run(async () => {
     emit('done', await call(props.method, given.value));
     for (const field of props.fields) if (field.type === 'password') values[field.name] = '';
+    edited.clear();
   });
 </script>
 
@@ -53,14 +68,20 @@ const submit = (): Promise<void> =>
   <form class="stack" :aria-label="button" @submit.prevent="submit">
     <div class="row fields">
       <template v-for="field in shown" :key="field.name">
-        <ChoiceField v-if="field.choices" v-model="values[field.name]" :label="field.label" :choices="field.choices" />
+        <ChoiceField
+          v-if="field.choices"
+          v-model="values[field.name]"
+          :label="field.label"
+          :choices="field.choices"
+          @change="edited.add(field.name)" />
         <TextField
           v-else
           v-model="values[field.name]"
           :label="field.label"
           :hint="field.hint"
           :type="field.type"
-          :autocomplete="field.type === 'password' ? 'new-password' : 'off'" />
+          :autocomplete="field.type === 'password' ? 'new-password' : 'off'"
+          @update:model-value="edited.add(field.name)" />
       </template>
       <NButton type="primary" attr-type="submit" :disabled="action.isBusy">{{ button }}</NButton>
     </div>

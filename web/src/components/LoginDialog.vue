@@ -34,7 +34,7 @@ function clearErrors(): void {
 const logIn = (): Promise<void> =>
   action.run(async () => {
     clearErrors();
-    setToken(
+    await setToken(
       (
         await call<{ token: string }>(usesLdap.value ? 'login-ldap' : 'login', {
           name: name.value,
@@ -55,7 +55,7 @@ const goToProvider = (): Promise<void> =>
 function decline(): void {
   clearErrors();
   wantedLogin.value?.end(false);
-  if (token()) setToken(null);
+  if (token()) void setToken(null);
 }
 </script>
 

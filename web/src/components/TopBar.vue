@@ -25,7 +25,7 @@ function search(): void {
 
 const logOut = (): Promise<unknown> =>
   call('logout').finally(() => {
-    setToken(null);
+    void setToken(null);
     location.reload();
   });
 

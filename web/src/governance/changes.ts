@@ -199,24 +199,6 @@ function effectOnNode(id: string, weight?: number): Effect {
 
 function effectOnSetting(key: string, value: string): Effect {
   const effect = { what: key, now: setting(key) || '–', then: value };
-  const newFeatures = [
-    'execution_v2',
-    'messages_v2',
-    'wasm',
-    'tx_identity_v2',
-    'confidential_payments',
-    'timed_governance',
-    'adjustable_limits',
-    'payment_ids',
-  ];
-  if (newFeatures.some(name => key === `feature_${name}`))
-    return {
-      ...effect,
-      warning: t(
-        'Upgrade every node first: older versions stop following the chain.',
-        '请先升级所有节点：旧版本将无法继续同步。',
-      ),
-    };
   if (key !== 'tx_gas_price' || !/^0x[\da-f]+$/i.test(value) || !BigInt(value)) return effect;
   const warning = hasExecutionV2()
     ? t(

@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
 // Who can sign in this tab. No key and no token of a signing service ever goes to the node.
-import { computed, ref } from 'vue';
+import { computed, ref, watch } from 'vue';
+import { userChanges } from '../api/client';
 import { session, status } from '../api/node';
 
 export type Account = { address: string; name: string } & (
@@ -20,6 +21,14 @@ const TEST_ACCOUNTS: Account[] = [
 // In memory alone: a browser writes even the storage of a session to its disk.
 export const added = ref<Account[]>([]);
 export const chosenAddress = ref('');
+watch(
+  userChanges,
+  () => {
+    added.value = [];
+    chosenAddress.value = '';
+  },
+  { flush: 'sync' },
+);
 
 export const accounts = computed(() => {
   const tests = session.value?.is_development

@@ -7,7 +7,7 @@ import { hexlify, toQuantity } from 'ethers/utils';
 import { encodeCall, signatureOf, type Entry } from '../abi/coding';
 import { abiOf, explained, requireUnusedPath } from '../abi/contracts';
 import type { Value } from '../abi/values';
-import { ApiError } from '../api/client';
+import { ApiError, askForConsent } from '../api/client';
 import { command, groupOptions } from '../api/equivalents';
 import { callGroup, refresh, status, web3 } from '../api/node';
 import type { Transaction } from '../api/types';
@@ -16,6 +16,7 @@ import { fromOption, type Account } from './accounts';
 import { chooseFees, type Call } from './fees';
 import { signNative, type NativeCall } from './native';
 import { DUPLICATE_STATUS, PaymentId } from './payment-ids';
+import { acceptingData, unacceptedRisks } from './risks';
 
 export interface Order {
   to?: string; // none: it deploys
@@ -169,8 +170,7 @@ async function sendByWallet(fields: Fields): Promise<string> {
   return String(await wallet().request({ method: 'eth_sendTransaction', params: [fields] }));
 }
 
-/** A call that would revert is not sent. Pass the result to `decided`. */
-export async function submit(from: Account, order: Order, onSimulated?: () => void): Promise<Submitted> {
+async function submitOnce(from: Account, order: Order, onSimulated?: () => void): Promise<Submitted> {
   const call = { from: from.address, to: order.to, data: order.data, value: toQuantity(order.value ?? 0n) };
   const id = PaymentId.of(from.address, [call.to, call.data, call.value, order.byPath?.to]);
   if (id?.isKept) onSimulated?.(); // A failure no longer means that nothing was sent.
@@ -192,6 +192,18 @@ export async function submit(from: Account, order: Order, onSimulated?: () => vo
   };
   if (from.kind === 'wallet') return { hash: await sendByWallet(fields), id };
   return sendSigned(await signed(from, fields, id), status.value!.is_sm, id);
+}
+
+/** A call that would revert is not sent, and a risky one only if the user agrees. Pass the result to `decided`. */
+export async function submit(from: Account, order: Order, onSimulated?: () => void): Promise<Submitted> {
+  try {
+    return await submitOnce(from, order, onSimulated);
+  } catch (error) {
+    const found = unacceptedRisks(error);
+    if (!found) throw error;
+    await askForConsent(found.reason, found.risks);
+    return submit(from, { ...order, data: acceptingData(order.data, found.risks) }, onSimulated);
+  }
 }
 
 /** Waits through a restart of the node, for a minute. For a duplicate, it returns the payment's first transaction. */

@@ -133,6 +133,7 @@ const receiverFields = computed((): FormField[] => [
       <ApiForm
         v-if="may('admin')"
         method="save-rule"
+        :stored="name => rules.value?.find(one => one.name === name)"
         :fields="ruleFields"
         :button="t('Save rule', '保存规则')"
         @done="rules.reload" />
@@ -171,6 +172,7 @@ const receiverFields = computed((): FormField[] => [
       </DataTable>
       <ApiForm
         method="save-receiver"
+        :stored="name => receivers.value?.find(one => one.name === name)"
         :fields="receiverFields"
         :button="t('Save receiver', '保存接收方')"
         @done="receivers.reload" />

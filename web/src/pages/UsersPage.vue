@@ -30,7 +30,7 @@ const externalUsers = useQuery(
       <ApiForm
         method="change-password"
         :button="t('Update password', '确认修改')"
-        :command="() => consoleCommand('save-user', { name: session!.name, role: session!.role, password: '' })"
+        :command="() => consoleCommand('save-user', { name: session!.name, password: '', accept: 'overwrite' })"
         :fields="[
           { name: 'password', label: t('Current password', '当前密码'), type: 'password' },
           { name: 'new_password', label: t('New password', '新密码'), type: 'password' },
@@ -71,6 +71,7 @@ const externalUsers = useQuery(
         </DataTable>
         <ApiForm
           method="save-user"
+          :stored="name => users.value?.find(one => one.name.toLowerCase() === name.toLowerCase())"
           :button="t('Save user', '保存用户')"
           :fields="[
             { name: 'name', label: t('Name', '名称') },

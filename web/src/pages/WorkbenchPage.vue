@@ -22,7 +22,6 @@ import { compile, templates, type Compilation } from '../workbench/compiler';
 import DeployForm from '../workbench/DeployForm.vue';
 import FileTabs from '../workbench/FileTabs.vue';
 import ProjectBar from '../workbench/ProjectBar.vue';
-import PromptButton from '../workbench/PromptButton.vue';
 import SolidityEditor from '../workbench/SolidityEditor.vue';
 import { addFile, addProject, file as name, files, project, text } from '../workbench/workspace';
 import { sourcesInZip } from '../workbench/zip';
@@ -138,18 +137,7 @@ const save = (): Promise<void> =>
       <div class="row fields">
         <FileField :label="t('Open local file (.sol or .zip)', '打开本地文件（.sol 或 .zip）')" :open="openLocal" />
         <template v-if="may('developer')">
-          <PromptButton
-            v-if="isOnNode"
-            :button="t('Save to node', '保存到节点')"
-            :act="save"
-            :confirm="t('Replace', '替换')"
-            :warning="
-              t(
-                `The node already has a ${name}, which all its users and projects share. Replace it?`,
-                `节点上已有 ${name}，由所有用户和项目共用。是否替换？`,
-              )
-            " />
-          <NButton v-else size="small" @click="save">{{ t('Save to node', '保存到节点') }}</NButton>
+          <NButton size="small" @click="save">{{ t('Save to node', '保存到节点') }}</NButton>
           <ApiButton
             v-if="isOnNode"
             method="remove-source"

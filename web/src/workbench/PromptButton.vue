@@ -11,13 +11,7 @@ import { visible } from '../text/format';
 import { t } from '../text/language';
 import { NButton } from '../ui';
 
-const props = defineProps<{
-  button: string;
-  act: (name: string) => unknown;
-  initial?: string;
-  warning?: string;
-  confirm?: string;
-}>();
+const props = defineProps<{ button: string; act: (name: string) => unknown; initial?: string; warning?: string }>();
 const isOpen = ref(false),
   name = ref(''),
   action = useAction();
@@ -42,9 +36,7 @@ const submit = (): Promise<void> =>
       <ErrorNote :error="action.error" />
       <div class="row">
         <NButton @click="isOpen = false">{{ t('Cancel', '取消') }}</NButton>
-        <NButton type="primary" attr-type="submit">{{
-          confirm ?? (warning ? t('Delete', '删除') : t('Save', '保存'))
-        }}</NButton>
+        <NButton type="primary" attr-type="submit">{{ warning ? t('Delete', '删除') : t('Save', '保存') }}</NButton>
       </div>
     </form>
   </ModalDialog>

@@ -3,6 +3,7 @@
 #include "base/encoding/url_parts.hpp"
 #include "base/text_encoding.hpp"
 #include "server/console/methods.hpp"
+#include "server/console/named_record.hpp"
 
 namespace hanse::console {
 namespace {
@@ -39,12 +40,17 @@ Result<Json> rules(const Call& call) { return call.database.run("SELECT * FROM r
 
 Result<Json> save_rule(const Call& call) {
   const Arguments& arguments = call.arguments;
-  if (!call.watch.knows(arguments.text("metric")))
+  if (arguments.has("metric") && !call.watch.knows(arguments.text("metric")))
     return fail(Code::bad_request, "metric: /metrics has no series {}; use a metric name or name{{label=\"value\"}}",
                 arguments.text("metric"));
-  return empty_response(call.database.run("INSERT OR REPLACE INTO rules VALUES (?1, ?2, ?3, ?4, ?5)",
-                                          {arguments["name"], arguments["metric"], arguments["comparison"],
-                                           arguments["threshold"], arguments.number_or("for_s", 0)}));
+  const std::lock_guard lock(call.kept.mutex);
+  const auto stored = TRY(call.database.run("SELECT * FROM rules WHERE name = ?1", {arguments["name"]}));
+  const auto [rule, summary] =
+      TRY(plan_record_update("rule", stored, arguments, {{"metric"}, {"comparison"}, {"threshold"}, {"for_s", 0}}));
+  TRY(call.database.run("INSERT OR REPLACE INTO rules VALUES (?1, ?2, ?3, ?4, ?5)",
+                        {arguments["name"], rule["metric"], rule["comparison"], rule["threshold"], rule["for_s"]}));
+  call.note.detail = summary;
+  return Json::object();
 }
 
 Result<Json> remove_rule(const Call& call) { return remove_named(call, "rules"); }
@@ -57,20 +63,31 @@ Result<Json> receivers(const Call& call) {
 
 Result<Json> save_receiver(const Call& call) {
   const Arguments& arguments = call.arguments;
-  const Receiver receiver{arguments.text("kind"),
-                          std::string(trimmed(arguments.text("url"))),
-                          arguments.text("mail_from"),
-                          arguments.text("mail_to"),
-                          arguments.text("login"),
-                          std::string(trimmed(arguments.text("secret"))),
-                          std::string(trimmed(arguments.text("ca_file")))};
+  const std::lock_guard lock(call.kept.mutex);
+  const auto stored = TRY(call.database.run(std::string(kSelectReceivers) + " WHERE name = ?1", {arguments["name"]}));
+  const auto [values, summary] = TRY(plan_record_update("receiver", stored, arguments,
+                                                        {{"kind"},
+                                                         {"url", nullptr, true},
+                                                         {"level", "warning"},
+                                                         {"mail_from", ""},
+                                                         {"mail_to", ""},
+                                                         {"login", "", true},
+                                                         {"secret", "", true},
+                                                         {"ca_file", ""}}));
+  Receiver receiver = receiver_of(values);
+  receiver.url = std::string(trimmed(receiver.url));
+  receiver.secret = std::string(trimmed(receiver.secret));
   TRY(check_receiver(receiver));
-  TRY(call.database.run(
-      "INSERT OR REPLACE INTO receivers VALUES (?1, ?2, ?3, ?4, ?5, ?6, ?7, '')",
-      {arguments["name"], receiver.kind, receiver.url, arguments.has("level") ? arguments.text("level") : "warning",
-       receiver.mail_from, receiver.mail_to, receiver.login}));
-  return empty_response(call.database.run("INSERT OR REPLACE INTO receiver_options VALUES (?1, ?2, ?3)",
-                                          {arguments["name"], receiver.secret, receiver.ca_file}));
+  // Nobody can read a stored password, so nobody may send it to another server either.
+  if (!arguments.has("login") && !receiver.login.empty() && stored.front().at("url") != receiver.url)
+    return fail(Code::bad_request, "login: give it again, or an empty one, because the URL changes");
+  TRY(call.database.run("INSERT OR REPLACE INTO receivers VALUES (?1, ?2, ?3, ?4, ?5, ?6, ?7, '')",
+                        {arguments["name"], receiver.kind, receiver.url, values["level"], receiver.mail_from,
+                         receiver.mail_to, receiver.login}));
+  TRY(call.database.run("INSERT OR REPLACE INTO receiver_options VALUES (?1, ?2, ?3)",
+                        {arguments["name"], receiver.secret, receiver.ca_file}));
+  call.note.detail = summary;
+  return Json::object();
 }
 
 Result<Json> remove_receiver(const Call& call) { return remove_named(call, "receivers"); }

@@ -50,7 +50,7 @@ Json settings_json(const GroupConfig& config) {
   for (const char* key :
        {"feature_state_trie", "feature_privacy_contracts", "feature_execution_v2", "feature_messages_v2",
         "feature_wasm", "feature_tx_identity_v2", "feature_confidential_payments", "feature_timed_governance",
-        "feature_adjustable_limits", "feature_payment_ids"})
+        "feature_adjustable_limits", "feature_payment_ids", "feature_explicit_grants", "feature_no_ring_signatures"})
     keys.emplace_back(key);
   Json settings = Json::array();
   for (const std::string_view key : keys) {

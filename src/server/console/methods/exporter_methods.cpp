@@ -6,6 +6,7 @@
 
 #include "net/http/http_client.hpp"
 #include "server/console/methods.hpp"
+#include "server/console/named_record.hpp"
 
 namespace hanse::console {
 namespace {
@@ -60,12 +61,16 @@ Result<Json> exporters(const Call& call) {
 Result<Json> save_exporter(const Call& call) {
   const std::string url = call.arguments.text("url");
   TRY(exporter_client_config(url));
+  const std::lock_guard lock(call.kept.mutex);
+  const auto stored = TRY(call.database.run("SELECT * FROM exporters WHERE name = ?1", {call.arguments["name"]}));
+  const auto update = TRY(plan_record_update("exporter", stored, call.arguments, {{"url"}}));
   const auto saved = TRY(call.database.run(
       "INSERT OR REPLACE INTO exporters SELECT ?1, ?2 WHERE (SELECT count(*) FROM exporters WHERE name != ?1) < ?3 "
       "RETURNING name",
       {call.arguments["name"], url, kExporterCountMax}));
   if (saved.empty())
     return fail(Code::too_large, "the limit of {} exporters has been reached; remove one first", kExporterCountMax);
+  call.note.detail = update.summary;
   return Json::object();
 }
 

@@ -7,6 +7,7 @@
 #include "os/files.hpp"
 #include "server/console/contract_patterns.hpp"
 #include "server/console/methods.hpp"
+#include "server/console/named_record.hpp"
 
 namespace hanse::console {
 namespace {
@@ -154,9 +155,13 @@ Result<Json> source(const Call& call) {
 }
 
 Result<Json> save_source(const Call& call) {
-  return empty_response(
-      call.database.run("INSERT OR REPLACE INTO sources VALUES (?1, ?2, ?3, ?4)",
+  const std::lock_guard lock(call.kept.mutex);
+  const auto stored = TRY(call.database.run("SELECT * FROM sources WHERE name = ?1", {call.arguments["name"]}));
+  const auto update = TRY(plan_record_update("file", stored, call.arguments, {{"text", nullptr, true}}));
+  TRY(call.database.run("INSERT OR REPLACE INTO sources VALUES (?1, ?2, ?3, ?4)",
                         {call.arguments["name"], call.arguments["text"], call.visitor.name, wall_ms()}));
+  call.note.detail = update.summary;
+  return Json::object();
 }
 
 Result<Json> remove_source(const Call& call) { return remove_named(call, "sources"); }

@@ -3,6 +3,7 @@
 // Handlers for sessions and users.
 #include "net/address.hpp"
 #include "server/console/methods.hpp"
+#include "server/console/named_record.hpp"
 
 namespace hanse::console {
 namespace {
@@ -27,6 +28,16 @@ Json ledgers_json(const Call& call) {
           {{"id", ledger.id()}, {"is_sm", ledger.endpoint.suite == Suite::sm}, {"genesis", to_hex0x(genesis->hash)}});
   }
   return all;
+}
+
+// Fails unless an administrator remains when user `name` is no longer one.
+Result<void> check_administrator_remains(const Call& call, const std::string& name) {
+  const Risks accepted = TRY(accepted_risks_of(call.arguments));
+  const auto admins = TRY(call.database.run("SELECT name = ?1 AS leaves FROM users WHERE role = 'admin'", {name}));
+  if (admins.size() != 1 || admins.front().at("leaves") == 0 || accepted.has(Risk::lockout)) return {};
+  return fail(Risk::lockout,
+              "'{}' is the last local administrator, and creating another may need a shell on the node's machine",
+              name);
 }
 
 }  // namespace
@@ -80,14 +91,23 @@ Result<Json> list_users(const Call& call) { return call.database.run("SELECT nam
 
 Result<Json> save_user(const Call& call) {
   const Arguments& arguments = call.arguments;
-  const std::string name = arguments.text("name"), password = arguments.text("password");
+  const std::string name = arguments.text("name");
   if (is_external_name(name) && !call.node.config.console.sign_in_file.empty())
     return fail(Code::bad_request, "names that start with oidc: or ldap: are reserved for external users");
-  TRY(call.users.save(name, *node::console_role(arguments.text("role")), password));
-  if (!password.empty()) call.note.detail = "a new password was set";
+  const std::lock_guard lock(call.kept.mutex);
+  const auto stored = TRY(call.database.run("SELECT name, role FROM users WHERE name = ?1", {name}));
+  const auto update = TRY(plan_record_update("user", stored, arguments, {{"role", "viewer"}, {"password", "", true}}));
+  const Role role = node::console_role(update.values.value("role", "")).value_or(Role::none);
+  if (role != Role::admin) TRY(check_administrator_remains(call, name));
+  TRY(call.users.save(name, role, arguments.text("password")));
+  call.note.detail = update.summary;
   return Json::object();
 }
 
-Result<Json> remove_user(const Call& call) { return remove_named(call, "users"); }
+Result<Json> remove_user(const Call& call) {
+  const std::lock_guard lock(call.kept.mutex);
+  TRY(check_administrator_remains(call, call.arguments.text("name")));
+  return remove_named(call, "users");
+}
 
 }  // namespace hanse::console

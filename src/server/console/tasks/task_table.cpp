@@ -28,6 +28,7 @@ constexpr TaskParameter kGroup{"group", name, "--group={}"};
 constexpr TaskParameter kNodes = list({"nodes", node, "--node={}"});
 constexpr TaskParameter kForce{"force", flag, "--accept=outage"};
 constexpr TaskParameter kLoseHistory{"lose_history", flag, "--accept=data-loss"};
+constexpr TaskParameter kIrreversible{"irreversible", flag, "--accept=irreversible"};
 constexpr TaskParameter kSm{"sm", flag, "--sm"};
 constexpr TaskParameter kDays{"days", number, "--days={}"};
 constexpr TaskParameter kPassword{"password", ca_password, ""};
@@ -93,7 +94,8 @@ std::span<const Task> all_tasks() {
       {"node-promote", organisation, dangerous, "node promote $DIR",
        {kNode, kGroup, {"weight", number, "--weight={}"}, kForce}},
       {"node-demote", organisation, dangerous, "node demote $DIR", {kNode, kGroup, kForce}},
-      {"node-remove", organisation, dangerous, "node remove $DIR", {kNode, kGroup, kForce, kLoseHistory}},
+      {"node-remove", organisation, dangerous, "node remove $DIR",
+       {kNode, kGroup, {"keep_governor", flag, "--keep-governor"}, kForce, kLoseHistory}},
       {"node-suspend", organisation, dangerous, "node suspend $DIR",
        {kNode, kGroup, {"blocks", number, "--blocks={}"}, kSaveDecision, kForce}, {"decision.txt"}},
       {"chain-start", organisation, dangerous, "chain start $DIR"},
@@ -152,9 +154,9 @@ std::span<const Task> all_tasks() {
       {"proposal-new", organisation, dangerous, "proposal new $DIR",
        {positional("change", choice, "setting governor rates threshold node remove-node deployers deployer admin "
                                      "account mint vote-computer committee-rules"),
-        list(positional("arguments")), kGroup, kForce, kLoseHistory}},
+        list(positional("arguments")), kGroup, kForce, kLoseHistory, kIrreversible}},
       {"proposal-vote", organisation, dangerous, "proposal vote $DIR",
-       {kProposal, kGroup, {"against", flag, "--against"}, kForce, kLoseHistory}},
+       {kProposal, kGroup, {"against", flag, "--against"}, kForce, kLoseHistory, kIrreversible}},
       {"proposal-withdraw", organisation, dangerous, "proposal withdraw $DIR", {kProposal, kGroup}},
       {"proposal-signers", organisation, dangerous, "proposal signers $SITE",
        {list(positional("signers")), {"needed", number, "--needed={}"}, kGroup}},
