@@ -9,7 +9,7 @@ import { readFileSync, readdirSync, writeFileSync } from 'node:fs';
 import { Agent } from 'node:http';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
-import { callWith, kLocalAdmin, newKey, requestFor, writePolicy } from '../tests/e2e/harness/access.mjs';
+import { callWith, kAdminRole, newKey, requestFor, writePolicy } from '../tests/e2e/harness/access.mjs';
 import { Chain, accounts, assert, hanse, now, option, sleep } from '../tests/e2e/harness/chain.mjs';
 import { isSelected, summary, table, withInterval } from './figures.mjs';
 
@@ -17,7 +17,7 @@ const run = promisify(execFile);
 const [rounds, seconds, txs] = [option('rounds', 8), option('seconds', 2), option('txs', 20_000)];
 const keys = { plain: newKey(), metered: newKey(), limited: newKey() };
 const signer = generateKeyPairSync('ec', { namedCurve: 'P-256' });
-const kPolicy = `${kLocalAdmin}
+const kPolicy = `${kAdminRole}
 [role plain]\nclasses = *
 [role metered]\nclasses = *\nrate = 1000000000
 [role limited]\nclasses = *\nrate = 500

@@ -4,7 +4,7 @@
 import { randomBytes } from 'node:crypto';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { clientMetric, kLocalAdmin, newKey, writePolicy, writeWeb3Certificate } from '../tests/e2e/harness/access.mjs';
+import { clientMetric, kAdminRole, newKey, writePolicy, writeWeb3Certificate } from '../tests/e2e/harness/access.mjs';
 import { Chain, assert, freePorts, now, sleep, until } from '../tests/e2e/harness/chain.mjs';
 import { Pair } from '../tests/e2e/harness/site/pair.mjs';
 import { settle, waitForIndex } from './node-processes.mjs';
@@ -54,7 +54,7 @@ export class ProductionSite extends DefaultSite {
     const { chain, directory } = this;
     await restoreIndex(chain, state);
     const { key, entry } = newKey();
-    writePolicy(chain, 0, `${kLocalAdmin}\n[role app]\nclasses = *\n\n[client bench]\nrole = app\nkeys = ${entry}\n`);
+    writePolicy(chain, 0, `${kAdminRole}\n[role app]\nclasses = *\n\n[client bench]\nrole = app\nkeys = ${entry}\n`);
     this.credentials = { HANSE_RPC_TOKEN: key, HANSE_RPC_CA: writeWeb3Certificate(chain, 0) };
     const password = join(chain.dir, '../password');
     writeFileSync(password, randomBytes(32).toString('hex'), { mode: 0o600 });

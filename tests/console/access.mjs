@@ -109,7 +109,7 @@ async function outlivesDamage(chain, hanse) {
 async function servesTls(chain) {
   await shell('openssl req -x509 -newkey rsa:2048 -nodes -keyout web.key -out web.crt -subj /CN=localhost -addext subjectAltName=IP:127.0.0.1 -days 2 2>&1');
   chain.stop();
-  chain.edit(0, text => setKey('local_role', `none\ncertificate = ${scratch}/web.crt\nkey = ${scratch}/web.key`)(text));
+  chain.edit(0, text => setKey('anonymous', `none\ncertificate = ${scratch}/web.crt\nkey = ${scratch}/web.key`)(text));
   writeFileSync(join(chain.node(0), 'console/console.db'), 'no database');
   chain.start();
   const url = chain.console(0).replace('http', 'https'), ca = readFileSync(join(scratch, 'web.crt'));

@@ -16,7 +16,7 @@ export async function withConsortium(body) {
     await shell(`hanse node request ${name} --host 127.0.0.1 ${ports.join(' ')}`);
   }
   await forEach(name => `hanse chain assemble ${name} */*.request`);
-  appendFileSync(join(scratch, 'bank-a/node0/config.ini'), '\n[console]\nenabled = yes\nlocal_role = admin\nindex = transactions\n');
+  appendFileSync(join(scratch, 'bank-a/node0/config.ini'), '\n[console]\nenabled = yes\nanonymous = admin\nindex = transactions\n');
   try {
     await forEach(name => `hanse chain start ${name}`);
     await body({ url: `http://127.0.0.1:${base}`, web3: `http://127.0.0.1:${base + 2}` });

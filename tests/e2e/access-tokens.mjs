@@ -8,7 +8,7 @@ import { createHmac, randomBytes } from 'node:crypto';
 import { join } from 'node:path';
 import { Signer, encodePart, issued, kAudience, startProvider, startSmallIssuer } from './access-tokens/issuers.mjs';
 import { checkSecretChange, checkWalletSignIn, kWalletDomain, signIn } from './access-tokens/wallet.mjs';
-import { Socket, allLogs, callWith, changePolicy, kAccessDenied, kLocalAdmin, writePolicy } from './harness/access.mjs';
+import { Socket, allLogs, callWith, changePolicy, kAccessDenied, kAdminRole, writePolicy } from './harness/access.mjs';
 import { accept, clientPauseMs, option, sleep } from './harness/chain.mjs';
 
 /** @typedef {Awaited<ReturnType<typeof startProvider>>} Provider */
@@ -18,7 +18,7 @@ const rsa = new Signer('RS256', 'rsa'), ecdsa = new Signer('ES256', 'ecdsa'), ed
 const small = await startSmallIssuer([rsa, ecdsa]);
 
 /** @param {string} providerUrl @param {string} untrustedUrl */
-const policyFor = (providerUrl, untrustedUrl) => `${kLocalAdmin}
+const policyFor = (providerUrl, untrustedUrl) => `${kAdminRole}
 [role reader]
 classes = status, read
 

@@ -11,7 +11,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { checkMatrix, matrixKeys, matrixPolicy } from './access/matrix.mjs';
 import {
-  Socket, allLogs, callWith, changePolicy, clientMetric, configureRpc, kAccessDenied, kLocalAdmin, newKey, postJson, requestFor,
+  Socket, allLogs, callWith, changePolicy, clientMetric, configureRpc, kAccessDenied, kAdminRole, newKey, postJson, requestFor,
   sendReload, writePolicy, writeWeb3Certificate,
 } from './harness/access.mjs';
 import { accept, accounts, clientPauseMs, option, sleep, transfer, until } from './harness/chain.mjs';
@@ -21,7 +21,7 @@ import { accept, accounts, clientPauseMs, option, sleep, transfer, until } from 
 const [payer, stranger] = accounts;
 const keys = { payer: newKey(), limited: newKey(), careless: newKey(), messenger: newKey(), admin: newKey() };
 const usedKeys = [...matrixKeys, ...Object.values(keys).map(({ key }) => key)];
-const kPolicy = `${kLocalAdmin}${matrixPolicy}
+const kPolicy = `${kAdminRole}${matrixPolicy}
 [role payer]\nclasses = status, read, send, subscribe\ngroups = group0\nsenders = ${payer.address}
 [role limited]\nclasses = *\nrate = 1\nburst = 10\nwebsockets = 1
 [role careless]\nclasses = status\ndaily_quota = 12

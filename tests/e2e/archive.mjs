@@ -20,7 +20,7 @@ const heavyBytes = 100_000, heavyCount = option('heavy', 12);
 const kept = 257;  // the fewest blocks that stay: under Raft one more than BLOCKHASH reaches
 const [early, late, receiver] = accounts;
 const edit = (path, change) => writeFileSync(path, change(readFileSync(path, 'utf8')));
-const withConsole = text => text.includes('[console]') ? text : `${text}\n[console]\nenabled = yes\nindex = transactions\n`;
+const withConsole = text => text.includes('[console]') ? text : `${text}\n[console]\nenabled = yes\nanonymous = viewer\nindex = transactions\n`;
 const bytesIn = folder => readdirSync(folder).reduce((sum, name) => sum + statSync(join(folder, name)).size, 0);
 
 async function send(url, account, fields = { to: receiver.address }) {

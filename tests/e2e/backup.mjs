@@ -19,7 +19,7 @@ import { selectStages } from './harness/stages.mjs';
 import { Process } from './operations/node.mjs';
 
 const kLogin = { name: 'ann', password: 'correct horse battery' };
-const kPolicy = '[access]\nlocal = admin\nanonymous = admin\n[role admin]\nclasses = *\n';
+const kPolicy = '[access]\nanonymous = admin\n[role admin]\nclasses = *\n';
 const beside = (chain, name) => join(chain.dir, '..', name);
 const verifiedIn = directory => readdirSync(directory).filter(name => /^hanse-.*Z$/.test(name)).sort().map(name => join(directory, name));
 const page = async (chain, name) => (await get(`${chain.console(0)}/${name}`)).text;

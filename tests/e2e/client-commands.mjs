@@ -5,7 +5,7 @@
 // force, so no check waits for a policy. All servers listen on loopback.
 import assert from 'node:assert/strict';
 import { spawnSync } from 'node:child_process';
-import { existsSync, readFileSync, statSync, writeFileSync } from 'node:fs';
+import { appendFileSync, existsSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { userInfo } from 'node:os';
 import { join } from 'node:path';
 import { Socket, allLogs, callWith, configureRpc, kAccessDenied, sendReload } from './harness/access.mjs';
@@ -50,6 +50,7 @@ async function checkKeys(chain, processes) {
   await expectStatus(chain, undefined, 401);
   assert.equal(statSync(policyFile(chain)).mode & 0o777, 0o600);
   assert.equal(chain.status()[0].role, 'sealer', 'local commands keep working');
+  assert.equal((await callWith(chain.native(0), {}, 'getBlockNumber', 'group0', '')).status, 401);
 
   const first = chain.json('client', 'add', chain.dir, 'payments', '--role', 'app');
   await expectStatus(chain, first.key, 200);
@@ -116,15 +117,15 @@ async function checkEditedFiles(chain) {
     expectOutput(0, /the nodes differ/, 'client', 'list', chain.dir);
     expectOutput(0, /^callers without a credential have the role reader$/m, 'client', 'list', node);
     assert.deepEqual(chain.json('client', 'list', chain.dir).policies.map((/** @type {any} */ one) => one.other_callers),
-      ['reader', null].map(anonymous => ({ anonymous, local: 'admin', certificates: null, wallet: null, issuers: [] })));
+      ['reader', null].map(anonymous => ({ anonymous, certificates: null, wallet: null, issuers: [] })));
     const { key } = chain.json('client', 'add', node, 'windows', '--role', 'app');
     assert.deepEqual(await statuses(chain, key), [200, 401]);
     assert.match(readFileSync(file, 'utf8'), /## Put comments on lines of their own\.\r\n[^]*\[client windows\]\r\n/);
   }
-  writeFileSync(file, clean.replace('local = admin', 'locl = admin'));
-  const line = clean.split('\n').indexOf('local = admin') + 1;
-  expectOutput(1, new RegExp(`access.ini:${line}: \\[access\\] locl`), 'client', 'reload', chain.dir);
-  assert.match(clientFindings(chain), /locl/);
+  writeFileSync(file, clean.replace('mode = enforce', 'mod = enforce'));
+  const line = clean.split('\n').indexOf('mode = enforce') + 1;
+  expectOutput(1, new RegExp(`access.ini:${line}: \\[access\\] mod`), 'client', 'reload', chain.dir);
+  assert.match(clientFindings(chain), /\] mod\b/);
   assert.deepEqual(await statuses(chain), [200, 401], 'the previous policy stays in force');
   writeFileSync(file, clean);
   chain.run('client', 'reload', chain.dir);
@@ -226,17 +227,22 @@ await accept('client commands on Air nodes', { nodes: 2, room: 1, form: 'air' },
   await expectStatus(chain, token, 200);
 });
 
-await accept('the console can reconcile under the default access policy', { nodes: 1, form: 'air', args: ['--console', 'admin'] }, chain => {
-  chain.run('client', 'init', chain.dir);
-  chain.start();
-  assert.match(chain.run('console', join(chain.dir, 'node0'), 'reconcile-tables'), /token_transfers/);
-});
+for (const form of ['air', 'pro'])
+  await accept(`under the default policy, the console needs a login and can reconcile (${form})`, { nodes: 1, form }, async chain => {
+    chain.run('client', 'init', chain.dir);
+    // Stored files have these keys.
+    writeFileSync(policyFile(chain), readFileSync(policyFile(chain), 'utf8').replace('[access]\n', '[access]\nlocal = admin\n'));
+    appendFileSync(join(chain.dir, 'node0/config.ini'), '\n[console]\nenabled = yes\nlocal_role = admin\n');
+    chain.start();
+    assert.equal((await callWith(chain.native(0), {}, 'getBlockNumber', 'group0', '')).status, 401);
+    assert.equal((await fetch(`${chain.console(0)}/api/v1/blocks`)).status, 401);
+    assert.match(chain.run('console', join(chain.dir, 'node0'), 'reconcile-tables'), /token_transfers/);
+  });
 
 await accept('stopping a node warns if the policy prevents the quorum check', { nodes: 1, form: 'air' }, chain => {
-  const file = policyFile(chain);
   chain.run('client', 'init', chain.dir);
-  writeFileSync(file, readFileSync(file, 'utf8').replace(/^local = .*/m, 'local = none'));
   chain.start();
+  rmSync(join(chain.dir, 'node0/rpc.token'));
   expectOutput(0, /cannot check the quorum/, 'chain', 'stop', join(chain.dir, 'node0'));
 });
 

@@ -64,7 +64,7 @@ const stages = {
   }),
 
   leaks: () => accept('confidential, leaks', { nodes: 1 }, (/** @type {Chain} */ chain) => {
-    writePolicy(chain, 0, '[access]\nlocal = admin\nanonymous = admin\n[role admin]\nclasses = *\n');
+    writePolicy(chain, 0, '[access]\nanonymous = admin\n[role admin]\nclasses = *\n');
     appendFileSync(join(chain.dir, 'node0/config.ini'), '\n[console]\nenabled = yes\nindex = calls\n');
     chain.start();
     return searchForLeaks(chain, ConfidentialFixture.deploy(chain));

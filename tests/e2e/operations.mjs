@@ -282,7 +282,7 @@ function checkAuditLog(chain) {
 }
 
 await accept('operations', { room: 4 }, async chain => {
-  writePolicy(chain, 0, '[access]\nlocal = admin\nanonymous = admin\n[role admin]\nclasses = *\ndenied_methods = txpool_inspect\n');
+  writePolicy(chain, 0, '[access]\nanonymous = admin\n[role admin]\nclasses = *\ndenied_methods = txpool_inspect\n');
   chain.configure(1, 'limits', 'memory_budget_mb', 171);
   chain.configure(2, 'limits', 'memory_budget_mb', Math.ceil(totalmem() / 2 ** 20) + 1);
   chain.start();

@@ -15,15 +15,14 @@ import { CLIENT_SECRET } from '../console/sign-in/oidc.mjs';
 import { PROXY_RANGE } from '../console/sign-in/proxy.mjs';
 import { withProviders } from '../console/sign-in/setup.mjs';
 import { ldapPassword, SERVICE_PASSWORD } from '../console/sign-in/slapd.mjs';
-import { kLocalAdmin, writePolicy } from './harness/access.mjs';
+import { kAdminRole, writePolicy } from './harness/access.mjs';
 import { scenario } from './harness/runner.mjs';
 
 function startNode(chain) {
   const folder = chain.node(0);
   process.env.LDAPTLS_REQCERT = 'never'; // libldap honours this variable, but the node must verify certificates anyway.
-  const policy = kLocalAdmin.replace('[access]', `[access]\ntrusted_proxies = ${PROXY_RANGE}`);
+  const policy = kAdminRole.replace('[access]', `[access]\ntrusted_proxies = ${PROXY_RANGE}`);
   writePolicy(chain, 0, policy);
-  chain.configure(0, 'console', 'local_role', 'none');
   chain.configure(0, 'log', 'level', 'trace');
   chain.start();
   chain.run('console', folder, 'save-user', 'name=root', 'role=admin', `password=@${saved('root', byApi.ROOT.password)}`);
@@ -59,7 +58,7 @@ function assertNoSecrets({ folder, oidc }, requests) {
   assert.deepEqual(requests.filter(url => byApi.tokens.some(token => url.includes(token))), []);
 }
 
-await withChain({ nodes: 1, args: ['--console', 'viewer'] }, chain => withProviders(chain, async providers => {
+await withChain({ nodes: 1, args: ['--console', 'none'] }, chain => withProviders(chain, async providers => {
   const world = { ...providers, ...startNode(chain) }, requests = [];
   await scenario('LDAP groups decide the role, over LDAPS, StartTLS and plain loopback', () => byApi.ldapRoles(world));
   await scenario('the primary group of an Active Directory user counts', () => byApi.ldapPrimaryGroup(world));

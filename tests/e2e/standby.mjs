@@ -5,7 +5,7 @@
 import { spawn } from 'node:child_process';
 import { cpSync, readFileSync, readdirSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { callWith, kLocalAdmin, newKey, writeWeb3Certificate } from './harness/access.mjs';
+import { callWith, kAdminRole, newKey, writeWeb3Certificate } from './harness/access.mjs';
 import { accept, accounts, assert, freePorts, hanse, rpc, suspend, transfer, until } from './harness/chain.mjs';
 import { attempt, expectOutput } from './harness/commands.mjs';
 import { page, pidOf } from './harness/site/faults.mjs';
@@ -112,7 +112,7 @@ async function remoteFilesDiffer(site) {
   const { chain, node } = site;
   const away = join(chain.dir, '../standby0'), key = join(away, 'conf/tls.key');
   const policies = ['first.ini', 'second.ini'].map(name => join(chain.dir, '..', name));
-  const oldKey = newKey(), revoked = kLocalAdmin.replace('\n', '\nanonymous = admin\n');
+  const oldKey = newKey(), revoked = kAdminRole.replace('\n', '\nanonymous = admin\n');
   const edit = (file, change) => writeFileSync(file, change(readFileSync(file, 'utf8')));
   const reported = pattern => until(`site status reports ${pattern}`, 60_000, () => {
     expectOutput(1, pattern, 'site', 'status', node);
@@ -163,7 +163,7 @@ async function withRemoteStandby(site, syncConfig, body) {
   try {
     for (const [index, directory] of [node, away].entries()) {
       writeFileSync(join(directory, 'conf/access.ini'),
-        `${kLocalAdmin.replace('\n', '\nanonymous = admin\n')}[client old]\nrole = admin\nkeys = ${client.entry}\n`, { mode: 0o600 });
+        `${kAdminRole.replace('\n', '\nanonymous = admin\n')}[client old]\nrole = admin\nkeys = ${client.entry}\n`, { mode: 0o600 });
       writeFileSync(configs[index], saved[index].replace('[failover]\n', `$&sync_config = ${syncConfig}\n`).replace('[rpc]\n', '$&access_policy = conf/access.ini\n'));
       rmSync(join(directory, 'revoked.clients'), { force: true });
     }

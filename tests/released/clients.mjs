@@ -14,8 +14,8 @@ const keyFile = (chain, name) => sibling(chain, `${name}.key`);
 const callAs = (chain, name, ...request) => callWith(chain.web3(0), { token: readFileSync(keyFile(chain, name), 'utf8').trim() }, ...request);
 const audit = (chain, command, ...args) => chain.json('audit', command, join(chain.dir, 'node0'), ...args);
 const auditRecords = chain => audit(chain, 'search', '--limit', '1000').matches.map(({ record }) => record).reverse();
-const exportCommand = (chain, command, ...args) =>
-  chain.json('export', command, sibling(chain, 'export.ini'), '--rpc', chain.native(0), '--group', 'group0', ...args);
+const exportCommand = (chain, command, ...args) => chain.json('export', command, sibling(chain, 'export.ini'),
+  '--rpc', `http://127.0.0.1:${chain.ports.rpc}`, '--group', 'group0', '--rpc-token-file', join(chain.dir, 'node0/rpc.token'), ...args);
 
 // Checks what each key may do, and waits until the audit log has a new record of the reader's denial.
 async function checkKeys(chain) {
@@ -26,6 +26,12 @@ async function checkKeys(chain) {
   assert.equal((await callAs(chain, 'auditor', 'trace_block', '0x1')).json?.error?.code, kAccessDenied, 'a reader is allowed to trace');
   await until('the audit log records the denial', 60_000, () =>
     auditRecords(chain).slice(recordCount).some(({ kind, action }) => kind === 'denial' && action === 'trace_block'));
+}
+
+// Makes the chain's native URLs carry the token that each node writes when it starts.
+export function useOwnerTokens(chain) {
+  const native = chain.native.bind(chain);
+  chain.native = i => `${native(i)}/key/${readFileSync(join(chain.dir, `node${i}/rpc.token`), 'utf8').trim()}`;
 }
 
 // Call this before the chain starts. The active keys outlast the chain's certificates.

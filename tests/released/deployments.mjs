@@ -13,7 +13,7 @@ import { allReady } from '../e2e/harness/site/faults.mjs';
 import { editFile } from '../e2e/harness/site/heavy.mjs';
 import { Process } from '../e2e/operations/node.mjs';
 import { ask, compare } from './answers.mjs';
-import { checkAccess, checkExport, createPolicy, recordAccess, recordExport } from './clients.mjs';
+import { checkAccess, checkExport, createPolicy, recordAccess, recordExport, useOwnerTokens } from './clients.mjs';
 import { loseDisk, pack, sibling, startInStep } from './stored_chain.mjs';
 
 const [sender] = accounts, kLogin = { name: 'alice', password: 'herring and salt' }, kArchivedBelow = 10;
@@ -175,6 +175,7 @@ const access = {
   options: { funded: false, withoutFeatures: kSinceExecutionV2 },
   async create(chain) {
     createPolicy(chain);
+    useOwnerTokens(chain);
     await startInStep(chain);
     await addBlocks(chain, 'group0', 1);
     passProposal(chain, 'setting', 'feature_execution_v2', '1');
@@ -189,6 +190,7 @@ const access = {
     chain.stop();
   },
   async check(chain, corrections) {
+    useOwnerTokens(chain);
     await startInStep(chain);
     await checkResponses(chain, corrections);
     await addBlocks(chain, 'group0', 1);

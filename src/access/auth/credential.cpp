@@ -8,8 +8,6 @@
 #include "access/auth/policy/policy.hpp"
 #include "base/encoding/base64.hpp"
 #include "base/text_encoding.hpp"
-#include "net/http/origin_policy.hpp"
-#include "net/http/proxy_fields.hpp"
 #include "net/tls/tls.hpp"
 
 namespace hanse::auth {
@@ -48,12 +46,6 @@ std::optional<std::string> forwarded_address(const net::HttpRequest& request) {
   return entry.contains(':') ? canonical_address(peer_address(entry)) : std::nullopt;  // Some add the port.
 }
 
-bool is_from_local_program(const net::HttpRequest& request) {
-  if (net::has_proxy_field(request)) return false;
-  return request.is_from_loopback && request.field("Origin").empty() &&
-         net::check_request(net::OriginPolicy::local_only(), request).has_value();
-}
-
 // `subject` is in the form of RFC 2253. Another attribute's value may contain "CN=", or an escaped comma.
 std::string common_name_in(std::string_view subject) {
   std::size_t start = 0;
@@ -84,8 +76,6 @@ Credential credential_of(const net::HttpRequest& request, Port port, std::span<c
   if (request.certificate) {
     credential.certificate = request.certificate->issuer + "/" + common_name_in(request.certificate->subject);
     credential.is_certificate_direct = request.certificate->is_issuer_listed;
-  } else {
-    credential.is_local = is_from_local_program(request);
   }
   return credential;
 }

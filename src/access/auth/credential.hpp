@@ -19,7 +19,6 @@ struct Credential {
   bool is_certificate_direct = false;  // A listed CA issued it, so ISSUER can be trusted.
   std::string address = {};            // The client's IP address, also behind a trusted proxy.
   bool is_private = false;             // It came over TLS, over loopback or from a trusted proxy.
-  bool is_local = false;               // It came from a program on this machine, not from a proxy or a web page.
   bool is_malformed = false;           // It has an `Authorization` header, but no token.
 };
 

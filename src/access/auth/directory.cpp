@@ -40,15 +40,18 @@ bool is_jwt(std::string_view token) {
   return !token.empty() && !token.starts_with(kApiKeyPrefix) && !token.starts_with(kWalletTokenPrefix);
 }
 
-Directory::Directory(Policy policy, Budgets& budgets, Registry& metrics, const Directory* previous)
-    : policy_(std::move(policy)), budgets_(budgets) {
+Directory::Directory(Policy policy, const Hash& owner_key, Budgets& budgets, Registry& metrics,
+                     const Directory* previous)
+    : policy_(std::move(policy)), owner_key_(owner_key), budgets_(budgets) {
   std::vector<std::string> labels{kAnonymousLabel, kLocalLabel, kCertificateLabel, kWalletLabel};
   for (const IssuerEntry& issuer : policy_.issuers) labels.push_back(issuer_label(issuer.settings.name));
   for (const auto& entry : policy_.clients) labels.push_back(entry.first);
   for (const std::string& label : labels) counters_.emplace(label, counters_for(metrics, label));
 
   for (const auto& [name, client] : policy_.clients) add_client(name, client);
-  if (policy_.local_role) local_ = make({"local:loopback", policy_.local_role}, kLocalLabel);
+  Role owner{"owner"};
+  owner.classes.set();
+  owner_ = make({"local:owner", std::make_shared<const Role>(std::move(owner))}, kLocalLabel);
   unidentified_ = make({"", std::make_shared<const Role>(Role{"none"})}, kAnonymousLabel);
   if (!policy_.wallet) return;
   const bool is_unchanged =
@@ -90,10 +93,12 @@ std::string Directory::owner_of(const Credential& credential) const {
 }
 
 Result<PrincipalPtr> Directory::find_key(std::string_view key, TimeMs now_ms) const {
-  const auto found = by_key_.find(hash_of_key(key));
+  const Hash hash = hash_of_key(key);
+  if (hash == owner_key_) return owner_;
+  const auto found = by_key_.find(hash);
   if (found == by_key_.end())
     return fail(Code::refused, "the API key is unknown; it may have been replaced or revoked (key ID {})",
-                key_id(hash_of_key(key)));
+                key_id(hash));
   const Principal& principal = *found->second;
   if (is_revoked(principal)) return fail(Code::refused, "the client {} is revoked", principal.caller.name);
   if (now_ms >= principal.expires_ms)
@@ -126,8 +131,6 @@ Result<PrincipalPtr> Directory::find_certificate(const Credential& credential) c
 }
 
 Result<PrincipalPtr> Directory::find_anonymous(const Credential& credential) const {
-  // A reverse proxy on this machine is easily mistaken for a local program, and the Web3 port is where proxies go.
-  if (local_ && credential.is_local && credential.port == Port::native) return local_;
   if (policy_.anonymous_role) return make({"anonymous:" + credential.address, policy_.anonymous_role}, kAnonymousLabel);
   return fail(Code::refused,
               "a credential is required; send an API key or token as `Authorization: Bearer TOKEN`, or append "

@@ -17,8 +17,8 @@ bool is_jwt(std::string_view token);  // Returns true for any token that is neit
 class Directory {
  public:
   // `budgets` and `metrics` must outlive the directory. The wallet login is taken from `previous` if its settings are
-  // unchanged, so that used nonces stay used.
-  Directory(Policy policy, Budgets& budgets, Registry& metrics, const Directory* previous);
+  // unchanged, so that used nonces stay used. `owner_key` is the hash of the owner's token (owner_token.hpp).
+  Directory(Policy policy, const Hash& owner_key, Budgets& budgets, Registry& metrics, const Directory* previous);
 
   const Policy& policy() const { return policy_; }
   WalletLogin* wallet_login() const { return wallet_login_.get(); }  // Null if the policy has no [wallet].
@@ -45,12 +45,13 @@ class Directory {
   bool is_revoked(const Principal& principal) const;
 
   const Policy policy_;
+  const Hash owner_key_;
   Budgets& budgets_;
   std::map<std::string, RequestCounters> counters_;  // by label
   std::shared_ptr<WalletLogin> wallet_login_;        // Shared with the next directory.
   std::unordered_map<Hash, PrincipalPtr> by_key_;
   std::unordered_map<std::string, PrincipalPtr> by_certificate_;
-  PrincipalPtr local_, unidentified_;
+  PrincipalPtr owner_, unidentified_;
   mutable std::mutex tokens_mutex_;
   mutable std::unordered_map<Hash, PrincipalPtr> by_token_;
 };

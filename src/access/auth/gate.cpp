@@ -6,11 +6,14 @@
 
 #include "access/auth/address_limits.hpp"
 #include "access/auth/directory.hpp"
+#include "access/auth/owner_token.hpp"
+#include "access/auth/policy/api_key.hpp"
 #include "access/auth/policy/policy_file.hpp"
 #include "access/auth/policy_history.hpp"
 #include "access/auth/tokens/issuers.hpp"
 #include "base/utc_time.hpp"
 #include "net/io.hpp"
+#include "os/files.hpp"
 
 namespace hanse::auth {
 namespace {
@@ -35,6 +38,16 @@ Rejection rejection_for(const Error& error) {
 
 bool has_same_rights(const Caller& a, const Caller& b) {
   return a.name == b.name && a.accounts == b.accounts && *a.role == *b.role;
+}
+
+// Returns the token's hash. It is written without a policy too, because a reload can add one. A full disk must not keep
+// the process from starting.
+Hash write_owner_token(const std::string& directory, const Log& log) {
+  const std::string token = new_api_key();
+  if (directory.empty()) return hash_of_key(token);
+  if (const auto written = write_small_file(owner_token_file(directory), token + "\n", kSecretMode, false); !written)
+    log.warn("under an access policy, commands will need an API key: {}", written.error().text);
+  return hash_of_key(token);
 }
 
 }  // namespace
@@ -66,6 +79,7 @@ struct Gate::Impl {
   Impl(const std::string& directory, Registry& registry, const Log& own_log)
       : metrics(registry),
         log(own_log),
+        owner_key(write_owner_token(directory, own_log)),
         audit_path(audit_directory(directory)),
         audit(audit_path, registry, own_log),
         history(directory) {}
@@ -87,6 +101,7 @@ struct Gate::Impl {
 
   Registry& metrics;
   const Log log;
+  const Hash owner_key;
   const std::string audit_path;
   AuditLog audit;
   PolicyHistory history;  // Guarded by `reload_mutex`.
@@ -109,8 +124,8 @@ struct Gate::Impl {
 
 Result<void> Gate::Impl::replace_policy(const PolicyFiles& next, std::span<const std::string_view> method_names) {
   const std::shared_ptr<const Directory> before = current().directory;
-  const auto after =
-      std::make_shared<const Directory>(TRY(parse_policy(next, method_names)), budgets, metrics, before.get());
+  const auto after = std::make_shared<const Directory>(TRY(parse_policy(next, method_names)), owner_key, budgets,
+                                                       metrics, before.get());
   std::vector<IssuerSettings> settings;
   for (const IssuerEntry& issuer : after->policy().issuers) settings.push_back(issuer.settings);
   issuers.configure(std::move(settings));

@@ -31,7 +31,8 @@ class Gate {
  public:
   using Done = std::move_only_function<void(Authentication)>;
 
-  // The audit log is kept below `directory`. `metrics` must outlive the gate, and the gate its clients.
+  // The audit log and the owner's token are kept below `directory`. `metrics` must outlive the gate, and the gate its
+  // clients.
   Gate(const std::string& directory, Registry& metrics, const Log& log);
   ~Gate();
 

@@ -4,13 +4,16 @@
 
 #include <gtest/gtest.h>
 
+#include <filesystem>
 #include <future>
 
 #include "access/auth/address_range.hpp"
 #include "access/auth/audit/audit_search.hpp"
+#include "access/auth/owner_token.hpp"
 #include "access/auth/policy/api_key.hpp"
 #include "base/encoding/base64.hpp"
 #include "base/temporary_folder.hpp"
+#include "base/text_encoding.hpp"
 #include "net/tls/tls.hpp"
 #include "os/files.hpp"
 
@@ -60,6 +63,10 @@ class GateTest : public testing::Test {
     const Authentication result = authenticate(request, port);
     return result ? result->client->caller().name : std::to_string(result.error().status);
   }
+  net::HttpField owner_bearer() const {
+    const std::string saved = read_small_file(owner_token_file(directory_.path())).value();
+    return {"Authorization", fmt::format("Bearer {}", trimmed(saved))};
+  }
   net::HttpField bearer() const { return {"Authorization", "Bearer " + key_}; }
 
   const std::string key_ = new_api_key(), old_key_ = new_api_key();
@@ -81,14 +88,14 @@ TEST_F(GateTest, AcceptsAKeyInEachForm) {
 }
 
 TEST_F(GateTest, NeverFallsBackFromAnInvalidCredential) {
-  ASSERT_TRUE(set("anonymous = reader\nlocal = reader\ncertificates = reader", "revoked = yes"));
+  ASSERT_TRUE(set("anonymous = reader\ncertificates = reader", "revoked = yes"));
   for (const std::string& token : {key_, old_key_, new_api_key(), std::string("a.b.c"), std::string("hws_x")})
     EXPECT_EQ(who(loopback_request({{"Authorization", "Bearer " + token}}), Port::native), "401");
   EXPECT_EQ(who(certificate_request("CN=shop")), "401");
 }
 
 TEST_F(GateTest, DoesNotTakeAMalformedHeaderForNoCredential) {
-  ASSERT_TRUE(set("anonymous = reader\nlocal = reader"));
+  ASSERT_TRUE(set("anonymous = reader"));
   for (const std::string& value : {key_, "Token " + key_, std::string("Bearer"), std::string("Basic !")})
     EXPECT_EQ(who(loopback_request({{"Authorization", value}}), Port::native), "401");
   EXPECT_EQ(who(loopback_request({{"Authorization", "Negotiate x"}}, "/key/" + key_)), "shop");
@@ -153,14 +160,26 @@ TEST_F(GateTest, AcceptsAKeyInPlainTextOnlyFromATrustedProxy) {
   EXPECT_EQ(who(remote_request({{"X-Forwarded-For", "127.0.0.1, 198.51.100.7"}})), "anonymous:198.51.100.7");
 }
 
-TEST_F(GateTest, GivesTheLocalRoleOnlyToProgramsOnTheNativePort) {
-  ASSERT_TRUE(set("local = reader"));
-  EXPECT_EQ(who(loopback_request(), Port::native), "local:loopback");
-  EXPECT_EQ(who(loopback_request(), Port::web3), "401");
-  EXPECT_EQ(who(remote_request(), Port::native), "401");
-  EXPECT_EQ(who(loopback_request({{"Origin", "http://127.0.0.1:8545"}}), Port::native), "401");
-  EXPECT_EQ(who(loopback_request({{"Host", "rebound.example"}}), Port::native), "401");
-  EXPECT_EQ(who(loopback_request({{"X-Forwarded-For", "192.0.2.1"}}), Port::native), "401");
+TEST_F(GateTest, BeingOnTheMachineIsNoCredential) {
+  ASSERT_TRUE(set("local = reader"));  // Stored policies have this key.
+  for (const Port port : {Port::native, Port::web3}) EXPECT_EQ(who(loopback_request(), port), "401");
+}
+
+TEST_F(GateTest, TheOwnersTokenMayCallEveryMethod) {
+  ASSERT_TRUE(set(""));
+  for (const Port port : {Port::native, Port::web3})
+    EXPECT_EQ(who(loopback_request({owner_bearer()}), port), "local:owner");
+  EXPECT_TRUE(authenticate(loopback_request({owner_bearer()})).value().client->authorise(kSomeTrace));
+  EXPECT_EQ(who(remote_request({owner_bearer()})), "403");
+  using std::filesystem::perms;
+  EXPECT_EQ(std::filesystem::status(owner_token_file(directory_.path())).permissions(),
+            perms::owner_read | perms::owner_write);
+}
+
+TEST_F(GateTest, TheOwnersTokenIsValidForOneProcess) {
+  ASSERT_TRUE(set(""));
+  const Gate next(directory_.path(), metrics_, Log());
+  EXPECT_EQ(who(loopback_request({owner_bearer()})), "401");
 }
 
 TEST_F(GateTest, IdentifiesACertificateByItsCommonNameAndAListedCa) {
@@ -193,7 +212,7 @@ TEST_F(GateTest, KeepsThePolicyAndReportsAFaultyOne) {
 TEST_F(GateTest, KeepsAUsedQuotaThroughAReload) {
   ASSERT_TRUE(set("", "", "daily_quota = 5"));
   ASSERT_TRUE(authenticate(loopback_request({bearer()})).value().client->admit(kSomeRead, 5));
-  ASSERT_TRUE(set("local = reader", "", "daily_quota = 5"));
+  ASSERT_TRUE(set("anonymous = reader", "", "daily_quota = 5"));
   const ClientPtr client = authenticate(certificate_request("CN=shop")).value().client;
   EXPECT_EQ(client->admit(kSomeRead, 1).error().code, Code::rate_limited);
 }

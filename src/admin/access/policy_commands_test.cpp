@@ -51,7 +51,7 @@ TEST(ClientInit, WritesAPrivatePolicyOnEveryNodeAndKeepsAnExistingOne) {
   chain.init();
   EXPECT_FALSE(chain.policy("node0").only_logs);
   EXPECT_TRUE(chain.policy("node1").only_logs);
-  EXPECT_EQ(chain.policy().local_role->name, "admin");
+  EXPECT_EQ(chain.policy().anonymous_role, nullptr);
   EXPECT_EQ(chain.policy().anonymous_role, nullptr);
   EXPECT_EQ(chain.mode_of(kFirstPolicy), kSecretMode);
   EXPECT_EQ(list_policies(chain.at()).value().policies.size(), 2u);

@@ -86,8 +86,8 @@ Result<void> add_to_listing(const PolicyHolder& holder, PolicyListing& listing, 
   else check_policy_of(holder.process, expected, gaps);
   if (holder.process.pid != 0)
     for (const LocalProcess& follower : running_followers(holder)) check_policy_of(follower, expected, gaps);
-  if (running && running->value_of("[console] enabled") == "yes" && running->value_of("[console] local_role") != "none")
-    gaps.by_console_role[running->value_of("[console] local_role")].push_back(label);
+  if (running && running->value_of("[console] enabled") == "yes" && !running->value_of("[console] anonymous").empty())
+    gaps.by_console_role[running->value_of("[console] anonymous")].push_back(label);
   if (files.path.empty()) {
     gaps.open.push_back(label);
     return {};

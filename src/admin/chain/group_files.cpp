@@ -155,7 +155,7 @@ void await_services(const LocalNode& node, const std::string& id, const Notify& 
     }
     if (node.pid == 0 || !service.rpc.native_port) continue;
     const net::ServerUrl url =
-        local_native_url(service.rpc, node::served_rpc(node.config), net::credentials_in_environment());
+        local_native_url(service.folder, service.rpc, node::served_rpc(node.config), net::credentials_in_environment());
     if (!poll_until(kServiceFollowsWithin, [&] { return answers(url, id); }))
       notify(fmt::format("{} does not serve group {} yet; check its log", service.folder, id));
   }

@@ -25,7 +25,9 @@ Result<std::vector<node::NodeConfig>> load_configs(const std::string& folder) {
                   one, folder);
     config.rpc.javascript_tracers = true;  // only the developer connects
     if (config.console == node::ConsoleConfig() && config.rpc.console_port)
-      config.console = {.enabled = true, .local_role = node::ConsoleRole::admin, .index = node::IndexDepth::calls};
+      config.console = {.enabled = true, .index = node::IndexDepth::calls};
+    if (config.console.anonymous_role == node::ConsoleRole::none && config.rpc.access_policy_file.empty())
+      config.console.anonymous_role = node::ConsoleRole::admin;
     config.console.is_development = true;
     configs.push_back(std::move(config));
   }

@@ -199,7 +199,7 @@ bool look_at_release(const std::string& build, Findings& out) {
 void look_at_version(const Patient& node, Findings& out) {
   if (!node.pid) return;
   if (const auto status = query_process_status(node.config.rpc); status && !look_at_release(status->build, out)) return;
-  // An access policy's `local` role applies only to the native port.
+  // native_url() supplies the credential that a policy requires.
   if (!node.config.rpc.access_policy_file.empty() || !web3_port_allows_plain(node.config.rpc)) {
     look_at_commit(node.config, out);
     return;

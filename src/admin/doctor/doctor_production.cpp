@@ -202,9 +202,9 @@ Result<void> check_client_tls(const Installation& site, Shortfalls& out) {
 
 Result<void> check_console_role(const Installation& site, Shortfalls& out) {
   const node::ConsoleConfig& console = site.node->config.console;
-  if (console.enabled && console.local_role > node::ConsoleRole::viewer)
+  if (console.enabled && console.anonymous_role != node::ConsoleRole::none)
     out.push_back(fmt::format("every user of this machine has the console role {} without logging in",
-                              node::role_name(console.local_role)));
+                              node::role_name(console.anonymous_role)));
   return {};
 }
 
@@ -266,7 +266,7 @@ constexpr ProductionCheck kProductionChecks[] = {
     {"encryption", check_encrypted, "run `hanse encryption on`, or `hanse encryption status` for details"},
     {"access", check_access, "run `hanse client init`, set `mode = enforce` and remove `anonymous`"},
     {"tls", check_client_tls, "run `hanse certificate web3`; set neither [rpc] plain nor web3_plain to all", false},
-    {"console", check_console_role, "set [console] local_role to viewer or none"},
+    {"console", check_console_role, "remove [console] anonymous, and create users with `hanse console DIR save-user`"},
     {"audit", check_audit, "run `hanse client init`, and leave [audit] when_failing at reject"},
     {"monitoring", check_monitoring, "set [rpc] console_port and monitoring_clients", false},
     {"backups", check_backups, "set [backup] directory, and let the node finish a backup"},

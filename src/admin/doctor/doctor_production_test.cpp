@@ -151,8 +151,10 @@ TEST(DoctorProduction, ReachablePortsMustBeProtected) {
   edit_node0(chain, {{"rpc", "plain", "all"}, {"rpc", "web3_plain", "all"}});
   EXPECT_PRED_FORMAT2(IsSubstring, "FISCO BCOS clients", production_verdict(node, "tls"));
   EXPECT_PRED_FORMAT2(IsSubstring, "Ethereum clients", production_verdict(node, "tls"));
-  edit_node0(chain, {{"console", "enabled", "yes"}, {"console", "local_role", "admin"}});
-  EXPECT_PRED_FORMAT2(IsSubstring, "role admin", production_verdict(node, "console"));
+  edit_node0(chain, {{"console", "enabled", "yes"}, {"console", "local_role", "admin"}});  // It has no effect.
+  EXPECT_EQ(production_verdict(node, "console"), "passed");
+  edit_node0(chain, {{"console", "anonymous", "viewer"}});
+  EXPECT_PRED_FORMAT2(IsSubstring, "role viewer", production_verdict(node, "console"));
 }
 
 TEST(DoctorProduction, AnRpcServiceCountsItsNodesCertificate) {

@@ -3,7 +3,9 @@
 #include "admin/layout/local_access.hpp"
 
 #include <algorithm>
+#include <filesystem>
 
+#include "access/auth/owner_token.hpp"
 #include "access/auth/policy/api_key.hpp"
 #include "access/auth/policy/policy_file.hpp"
 #include "access/auth/tokens/jwt.hpp"
@@ -49,6 +51,17 @@ std::string token_for(const auth::Policy& policy, const net::ClientCredentials& 
   return !token.empty() && is_meant_for(policy, token) ? std::string(token) : "";
 }
 
+// Returns an empty path unless this user can read a token that the directory's latest process wrote. After a rollback,
+// the file is older than node.pid, and the process would reject the token instead of applying its own rules.
+std::string current_owner_token_file(const std::string& folder) {
+  std::string path = auth::owner_token_file(folder);
+  std::error_code ignored;  // A missing file has the earliest time.
+  const bool is_current = std::filesystem::last_write_time(path, ignored) >=
+                          std::filesystem::last_write_time(folder + "/node.pid", ignored);
+  if (!is_current || !read_small_file(path)) path.clear();
+  return path;
+}
+
 std::string certificate_name(const std::string& path) {
   const auto certificate = x509::parse_certificate(read_pem_file(path).value_or(""));
   return certificate ? certificate->name : "";
@@ -86,19 +99,21 @@ std::string local_url(const rpc::RpcConfig& config, std::uint16_t port, bool is_
                      net::to_text({net::reachable_host(config.listen_host), port}));
 }
 
-net::ServerUrl local_native_url(const rpc::RpcConfig& listener, const rpc::RpcConfig& node,
+net::ServerUrl local_native_url(const std::string& folder, const rpc::RpcConfig& listener, const rpc::RpcConfig& node,
                                 const net::ClientCredentials& offered) {
-  net::ClientCredentials chosen{.source = net::CredentialSource::environment};
+  net::ClientCredentials chosen{.token_file = current_owner_token_file(folder),
+                                .source = net::CredentialSource::environment};
   const bool is_loopback = listens_on_loopback(listener);
   bool needs_tls = !native_port_allows_plain(listener);
   if (offered.has_token() || offered.has_certificate())
     if (const auto policy = load_access_policy(node)) {
       chosen.token = token_for(*policy, offered);
-      needs_tls = needs_tls || !is_loopback || (!chosen.has_token() && !policy->local_role);
+      if (!chosen.token.empty()) chosen.token_file.clear();
+      needs_tls = needs_tls || !is_loopback || !chosen.has_token();
     }
   const bool uses_tls = needs_tls && offered.has_certificate() && !node.cert_file.empty();
   if (uses_tls) add_client_certificate(chosen, node, offered);
-  else if (!is_loopback) chosen.token.clear();
+  else if (!is_loopback) chosen = {.source = chosen.source};  // A token must not cross a network in plain text.
   return {local_url(listener, listener.native_port.value_or(0), !uses_tls), std::move(chosen)};
 }
 

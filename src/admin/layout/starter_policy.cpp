@@ -9,6 +9,7 @@ namespace hanse::admin {
 // A test removes the `# ` before each example's lines and validates the result, so prose starts with `## `.
 std::string starter_policy(bool only_logs) {
   constexpr std::string_view kText = R"(## Who may call this node's RPC ports. See docs/reference/access-policy.md.
+## The hanse commands need no entry: they read the token that the node writes to rpc.token in its directory.
 ## After editing this file, run `hanse client reload DIR`. If the file is invalid, the old policy stays in force.
 ## Put comments on lines of their own.
 ## In a list, put a name in double quotes if it contains a comma, as an LDAP DN does.
@@ -16,9 +17,6 @@ std::string starter_policy(bool only_logs) {
 [access]
 ## `enforce` rejects requests that the policy does not allow. `log` records them in the audit log, and serves them.
 mode = {}
-## The role of programs on this machine that use the FISCO BCOS port without a credential, as the hanse commands do.
-## It applies to every user of the machine. The Web3 port always requires a credential.
-local = admin
 ## The role of a trusted client certificate that no [client] section lists. Without it, such certificates are rejected.
 # certificates = app
 ## The role of callers without a credential. Without it, they are rejected.

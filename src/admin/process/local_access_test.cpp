@@ -4,8 +4,10 @@
 
 #include <gtest/gtest.h>
 
+#include <filesystem>
 #include <fstream>
 
+#include "access/auth/owner_token.hpp"
 #include "access/auth/policy/api_key.hpp"
 #include "admin/process/node_client.hpp"
 #include "base/temporary_folder.hpp"
@@ -20,11 +22,11 @@ class LocalAccess : public testing::Test {
     config.cert_file = folder.path() / "node.crt";
     config.access_policy_file = folder.path() / "access.ini";
     std::ofstream(config.access_policy_file)
-        << "[access]\nlocal = none\n[role operator]\nclasses = status\n[client ops]\nrole = operator\nkeys = "
+        << "[role operator]\nclasses = status\n[client ops]\nrole = operator\nkeys = "
         << auth::to_text(auth::KeyEntry{auth::hash_of_key(key)}) << '\n';
   }
   net::ServerUrl url_with(const net::ClientCredentials& offered) const {
-    return local_native_url(config, config, offered);
+    return local_native_url(folder.path(), config, config, offered);
   }
 
   const TemporaryFolder folder{"local-access"};
@@ -37,6 +39,26 @@ TEST_F(LocalAccess, SendsAKeyOnlyToANodeThatListsIt) {
   EXPECT_FALSE(url_with({.token = auth::new_api_key()}).credentials.has_token());
   config.access_policy_file.clear();
   EXPECT_FALSE(url_with({.token = key}).credentials.has_token());
+}
+
+TEST_F(LocalAccess, SendsTheOwnersTokenUnlessTheUserOffersAKey) {
+  const std::string file = auth::owner_token_file(folder.path());
+  std::ofstream(file) << auth::new_api_key();
+  EXPECT_EQ(url_with({}).credentials.token_file, file);
+  EXPECT_EQ(url_with({.token = auth::new_api_key()}).credentials.token_file, file);
+  EXPECT_EQ(url_with({.token = key}).credentials.token_file, "");
+  config.listen_host = "192.0.2.1";
+  config.plain = net::Plain::all;
+  EXPECT_FALSE(url_with({}).credentials.has_token());
+}
+
+TEST_F(LocalAccess, SendsNoTokenThatAnEarlierProcessLeftBehind) {
+  const std::string file = auth::owner_token_file(folder.path());
+  std::ofstream(folder.path() / "node.pid") << 1;
+  std::ofstream(file) << auth::new_api_key();
+  EXPECT_TRUE(url_with({}).credentials.has_token());
+  std::filesystem::last_write_time(file, std::filesystem::last_write_time(file) - std::chrono::hours(1));
+  EXPECT_FALSE(url_with({}).credentials.has_token());
 }
 
 TEST_F(LocalAccess, SendsAKeyToAnotherAddressOnlyOverTls) {

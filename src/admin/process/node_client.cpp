@@ -130,17 +130,17 @@ std::string role_in_group(sdk::JsonRpcClient& rpc, const std::string& group_id, 
 std::optional<net::ServerUrl> native_url(const node::NodeConfig& config) {
   const net::ClientCredentials offered = net::credentials_in_environment();
   if (config.rpc.native_port && !config.failover.port)
-    return local_native_url(config.rpc, node::served_rpc(config), offered);
+    return local_native_url(config.folder, config.rpc, node::served_rpc(config), offered);
   if (config.failover.port) {  // a member of a pair opens its own port only while it leads
     const LocalNode active = active_member({process_at(config.folder, Role::node), config});
     if (active.config.rpc.native_port && active.pid != 0 && !stands_by(active))
-      return local_native_url(active.config.rpc, node::served_rpc(active.config), offered);
+      return local_native_url(active.config.folder, active.config.rpc, node::served_rpc(active.config), offered);
   }
   std::optional<net::ServerUrl> last;
   for (const site::ServiceConfig& service : services_of(config, Role::rpc)) {
     if (!service.rpc.native_port || !node::running_process(service.folder)) continue;
     if (last && answers(*last, first_running_group(config).id)) break;
-    last = local_native_url(service.rpc, node::served_rpc(config), offered);
+    last = local_native_url(service.folder, service.rpc, node::served_rpc(config), offered);
   }
   return last;
 }

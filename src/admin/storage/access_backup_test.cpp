@@ -65,7 +65,6 @@ TEST_F(AccessBackup, ARestoredPolicyAdmitsNoCredentialUntilItIsReviewed) {
   EXPECT_FALSE(policy.only_logs);
   EXPECT_FALSE(policy.anonymous_role);
   EXPECT_FALSE(policy.certificate_role);
-  EXPECT_TRUE(policy.local_role);
   EXPECT_PRED_FORMAT2(IsSubstring, "[client payments]", chain_.read("node0/conf/access.ini.restored"));
   EXPECT_EQ(chain_.mode_of("node0/conf/access.ini.restored"), kSecretMode);
   EXPECT_PRED_FORMAT2(IsSubstring, "access.ini.restored", warnings_);

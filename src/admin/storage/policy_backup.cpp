@@ -46,7 +46,7 @@ Result<std::string> without_credentials(const std::string& saved, const std::str
   auto file = TRY(ConfigFile::parse(saved, path));
   std::string text =
       fmt::format("## Written by `hanse restore`, without clients and issuers. See {}.\n", kPolicyRestorePage);
-  text += fmt::format("\n[access]\nlocal = {}\n", file.text_or("access", "local", "none"));
+  text += "\n[access]\n";
   for (const std::string& section : file.sections()) {
     if (!grants_nothing(section)) continue;
     text += fmt::format("\n[{}]\n", section);

@@ -74,7 +74,6 @@ std::string other_callers_text(const auth::Policy& policy) {
     if (role) text += fmt::format("{} have the role {}\n", callers, role->name);
   };
   add_role("callers without a credential", policy.anonymous_role);
-  add_role("programs on the node's machine", policy.local_role);
   add_role("other trusted certificates", policy.certificate_role);
   if (policy.wallet) add_role("wallets that sign in", policy.wallet->role);
   for (const auth::IssuerEntry& issuer : policy.issuers)
@@ -89,7 +88,6 @@ void write_other_callers(JsonWriter& json, const auth::Policy& policy) {
   };
   json.key("other_callers").begin_object();
   write_role("anonymous", policy.anonymous_role);
-  write_role("local", policy.local_role);
   write_role("certificates", policy.certificate_role);
   write_role("wallet", policy.wallet ? policy.wallet->role : nullptr);
   json.key("issuers").begin_array();

@@ -82,7 +82,7 @@ std::string as_text(const NewChainOptions& options, const ChainPlan& plan) {
   if (options.console_organisation)
     text += fmt::format(
         "  {} can use this chain's CA, node and governor keys through the console\n",
-        plan.console.local_role == node::ConsoleRole::admin ? "every user of this machine" : "administrators");
+        plan.console.anonymous_role == node::ConsoleRole::admin ? "every user of this machine" : "administrators");
   if (plan.fund_test_accounts)
     text += "  ten test accounts have 10,000 coins each; their keys are public, so use them for development only\n";
   return text + fmt::format("next: hanse chain start {}", options.folder);
@@ -133,10 +133,10 @@ void add_chain_new(Commands& commands, Command& chain) {
          "--console",
          [&plan](const std::string& role) {
            plan.console = {.enabled = true,
-                           .local_role = node::console_role(role).value_or(node::ConsoleRole::none),
+                           .anonymous_role = node::console_role(role).value_or(node::ConsoleRole::none),
                            .index = node::IndexDepth::transactions};
          },
-         "enable the console and its index; local users get this role without logging in")
+         "enable the console and its index; `none` requires a login, and a role opens it to this machine")
       ->one_of_ignoring_case({"none", "viewer", "developer", "admin"});
   app.add_flag("--console-organisation", options->console_organisation,
                "let console administrators use the CA, node and governor keys in DIR");

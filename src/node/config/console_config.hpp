@@ -28,7 +28,7 @@ constexpr std::optional<ConsoleRole> console_role(std::string_view name) {
 
 struct ConsoleConfig {
   bool enabled = false;
-  ConsoleRole local_role = ConsoleRole::viewer;
+  ConsoleRole anonymous_role = ConsoleRole::none;  // The role of loopback visitors who have not logged in.
   std::string cert_file, key_file;
   std::uint32_t session_minutes = 720;
   std::vector<std::string> signers;

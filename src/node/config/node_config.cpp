@@ -49,6 +49,13 @@ struct FlagUnlessNo : FlagUnlessYes {
   std::optional<std::string> write(bool value) const { return value ? Choice::write(value) : std::nullopt; }
 };
 
+struct RoleUnlessNone : Choice {
+  RoleUnlessNone() : Choice{kConsoleRoles} {}
+  std::optional<std::string> write(ConsoleRole role) const {
+    return role == ConsoleRole::none ? std::nullopt : Choice::write(role);
+  }
+};
+
 // A value of 0 means that the key is unset.
 struct Duration {
   Wrong read(const std::string& text, std::int64_t& out_s) const {
@@ -148,7 +155,7 @@ void for_each_key(auto& config, auto&& key) {
   key("failover", "sync_config", failover.sync_config, FlagUnlessYes(), "Whether this process [exchanges settings](../operate/high-availability.md#change-configuration-or-certificates), CAs, revocation lists and the access policy with the other process.", kPerProcess);
 
   key("console", "enabled", console.enabled, Choice{"no, yes"}, "Whether to serve the [console](../develop/console.md) and its [API](console-api.md) (`/api/v1`) on `[rpc] console_port`.");
-  key("console", "local_role", console.local_role, Choice{kConsoleRoles}, "Role granted to every user of this machine without logging in.");
+  key("console", "anonymous", console.anonymous_role, RoleUnlessNone(), "For test chains. Role of anyone who reaches the console over loopback without logging in, also through a proxy or tunnel.");
   key("console", "certificate", console.cert_file, path, "HTTPS certificate, in PEM format. If unset, the console rejects requests from other machines.");
   key("console", "key", console.key_file, path, "Private key for `certificate`.");
   key("console", "session_minutes", console.session_minutes, Number{1, 525'600, "minutes"}, "Lifetime of a login session.");
@@ -235,7 +242,9 @@ void check_archive_keys(const NodeConfig& config, Reader& reader) {
 }
 
 Result<NodeConfig> read_config(ConfigFile& file, const std::string& folder) {
-  std::ignore = file.find("limits", "strict_nonces");  // Stored files have this key, which has no effect.
+  // Stored files have these keys, which have no effect.
+  std::ignore = file.find("limits", "strict_nonces");
+  std::ignore = file.find("console", "local_role");
   NodeConfig config{.folder = folder};
   if (const auto role = file.find("service", "role")) {
     if (*role != "rpc" && *role != "gateway" && *role != "executor")

@@ -39,8 +39,8 @@ TEST_F(RunningSettingsTest, NamesEachKeyWhoseMeaningDiffers) {
   const RunningSettings running = running_with("[rpc]\naccess_policy = a.ini\nallowed_hosts = a, b");
   EXPECT_EQ(differences(running, "[rpc]\naccess_policy = ./a.ini\nallowed_hosts = \"a\",b # c, d\nplain = loopback"),
             "");
-  EXPECT_EQ(differences(running, "[rpc]\nallowed_hosts = a, b\n[console]\nlocal_role = none"),
-            "[console] local_role: viewer -> none\n[rpc] access_policy: a.ini -> unset\n");
+  EXPECT_EQ(differences(running, "[rpc]\nallowed_hosts = a, b\n[console]\nanonymous = viewer"),
+            "[console] anonymous: unset -> viewer\n[rpc] access_policy: a.ini -> unset\n");
 }
 
 TEST_F(RunningSettingsTest, AStandbyDoesNotReportWhatItReadsAtTakeover) {

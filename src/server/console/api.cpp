@@ -51,8 +51,8 @@ Result<Visitor> identify(const Services& services, const std::string& owner_toke
   const std::string token(request.bearer_token());
   Result<Visitor> visitor;
   if (token.empty()) {
-    const bool has_local_role = is_local(request) && request.field("Authorization").empty();
-    visitor->role = has_local_role ? services.node.config.console.local_role : Role::none;
+    const bool may_be_anonymous = is_local(request) && request.field("Authorization").empty();
+    visitor->role = may_be_anonymous ? services.node.config.console.anonymous_role : Role::none;
   } else if (sha256(as_bytes(token)) == sha256(as_bytes(owner_token))) {
     visitor = Visitor{.role = Role::admin, .is_owner = true};
   } else {

@@ -2,7 +2,7 @@
 // Copyright the Hanse authors
 // The stages for Hanse's short-lived commands.
 import assert from 'node:assert/strict';
-import { readdirSync } from 'node:fs';
+import { readdirSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { hanse, root, until } from '../harness/chain.mjs';
 
@@ -91,6 +91,12 @@ export async function directories(secured) {
   /** @param {Record<string, string>} env */
   const blockHashes = async env => JSON.parse((await secured.run(hanse, ['chain', 'status', dir, '-o', 'json'], env)).out)
     .nodes.map((/** @type {{ block_hash?: string }} */ node) => Boolean(node.block_hash));
+  assert.deepEqual(await blockHashes({}), [true, true]);
+  const node0 = join(dir, 'node0');
+  const commands = [['committee', 'show', node0], ['group', 'usage', node0], ['node', 'promote', node0, 'node0', '--weight', '2']];
+  await secured.succeeds(commands[0]);
+  // Another user cannot read node0's token.
+  rmSync(join(node0, 'rpc.token'));
   assert.deepEqual(await blockHashes({}), [false, true]);
   // node1 would reject node0's key, so its status shows that it did not receive that key.
   assert.deepEqual(await blockHashes(secured.environment()), [true, true]);
@@ -99,8 +105,7 @@ export async function directories(secured) {
   assert.deepEqual(await blockHashes(files), [true, true]);
 
   assert.ok((await secured.succeeds(['chain', 'start', dir])).includes(`Web3 https://127.0.0.1:${secured.chain.ports.web3}`));
-  const node0 = join(dir, 'node0');
-  for (const args of [['committee', 'show', node0], ['group', 'usage', node0], ['node', 'promote', node0, 'node0', '--weight', '2']]) {
+  for (const args of commands) {
     await secured.fails(args, kNeedsCredential);
     await secured.succeeds(args, { HANSE_RPC_TOKEN_FILE: 'app.key' });
   }

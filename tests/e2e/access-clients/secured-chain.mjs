@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
 // Two nodes that stand for two organisations. Each has its own API keys and its own CA for the Web3 port, which
-// requires TLS. Only node1 has a `local` role.
+// requires TLS.
 import assert from 'node:assert/strict';
 import { execFile, execFileSync, spawn } from 'node:child_process';
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { changePolicy, configureRpc, kLocalAdmin, newKey, writePolicy } from '../harness/access.mjs';
+import { changePolicy, configureRpc, kAdminRole, newKey, writePolicy } from '../harness/access.mjs';
 import { hanse, until } from '../harness/chain.mjs';
 
 /** @typedef {{ code: number, out: string, err: string }} Outcome */
@@ -40,7 +40,7 @@ export class SecuredChain {
     chain.run('client', 'new', chain.dir, 'java');
     chain.run('client', 'new', chain.dir, 'stranger');
     writePolicy(chain, 0, self.policy('app'));
-    writePolicy(chain, 1, kLocalAdmin + self.clientSection('partner', 'admin', 'partner'));
+    writePolicy(chain, 1, kAdminRole + self.clientSection('partner', 'admin', 'partner'));
     for (const i of [0, 1]) {
       self.issueWeb3Certificate(i);
       configureRpc(chain, i, {

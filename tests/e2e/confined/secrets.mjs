@@ -4,7 +4,7 @@
 import { randomBytes } from 'node:crypto';
 import { join } from 'node:path';
 import { compiled } from '../../conformance/ethereum/web3/contracts.mjs';
-import { kLocalAdmin, newKey } from '../harness/access.mjs';
+import { kAdminRole, newKey } from '../harness/access.mjs';
 import { accounts, assert, ethers, root, until } from '../harness/chain.mjs';
 import { accessListOf } from '../payments/fixture.mjs';
 
@@ -22,7 +22,7 @@ export const tableAbi = new ethers.Interface([
 const kTableManager = '0x0000000000000000000000000000000000001002';
 
 export const confinedKey = newKey(), fullKey = newKey();
-export const policy = `${kLocalAdmin}
+export const policy = `${kAdminRole}
 [contract vault]
 address = ${vault}
 functions = myBalance(), transfer(address,uint256), attempt(address,bytes)

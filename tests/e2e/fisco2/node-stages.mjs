@@ -7,13 +7,13 @@ import { once } from 'node:events';
 import { readFileSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { Channel, signTransaction } from '../../conformance/fisco2/channel.mjs';
-import { allLogs, callWith, kLocalAdmin, writePolicy } from '../harness/access.mjs';
+import { allLogs, callWith, kAdminRole, writePolicy } from '../harness/access.mjs';
 import { accept, accounts, ethers, get, hanse, rpc, timeoutOf, until } from '../harness/chain.mjs';
 import { scenario } from '../harness/runner.mjs';
 import { counterContract, sdkDirectory, startChain } from './context.mjs';
 
 const kPermissionDenied = 25, kAccessDenied = -40012;
-const kPolicy = `${kLocalAdmin}
+const kPolicy = `${kAdminRole}
 [role app]\nclasses = status, read, send
 [role reader]\nclasses = status, read
 [client sdk]\nrole = app\ncertificates = 1-ca/sdk

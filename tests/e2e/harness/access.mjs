@@ -17,8 +17,8 @@ import { root, until } from './chain.mjs';
 const WebSocket = createRequire(join(root, 'demo/package.json'))('ws');
 
 export const kAccessDenied = 4100;
-// The role that the tests' own `hanse` commands use.
-export const kLocalAdmin = '[access]\nlocal = admin\n\n[role admin]\nclasses = *\n';
+// The start of a policy.
+export const kAdminRole = '[access]\n\n[role admin]\nclasses = *\n';
 
 /** Returns an API key, and its entry for `keys` in a policy. @param {Date} [expires] */
 export function newKey(expires) {

@@ -146,7 +146,8 @@ export class Release {
    * @param {string[]} args
    */
   async proposal(verb, ...args) {
-    const words = ['proposal', verb, this.directory, ...args, '--rpc', 'http://127.0.0.1:20200', '-o', 'json'];
+    const words = ['proposal', verb, this.directory, ...args, '--rpc', 'http://127.0.0.1:20200', '-o', 'json',
+      '--rpc-token-file', join(this.pod(0).volume('data'), 'node/rpc.token')];
     return JSON.parse(await this.pod(0).network.run(hanse, ...words));
   }
 

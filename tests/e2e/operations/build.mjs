@@ -51,7 +51,7 @@ async function createSideGroup(network) {
 
 async function addFeatures(network, node) {
   const { random } = network;
-  appendFileSync(node.configFile, '\n[console]\nenabled = yes\nindex = transactions\n');
+  appendFileSync(node.configFile, '\n[console]\nenabled = yes\nanonymous = viewer\nindex = transactions\n');
   if (random.percent(30)) await network.run('encryption', 'on', node.dir, '--password-file', network.passwordFile);
   if (random.percent(55)) return;
   await network.run('site', 'split', node.dir, '--rpcs', 1, '--gateways', 1, '--site-port', await network.sitePort());

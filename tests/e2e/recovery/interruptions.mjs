@@ -3,6 +3,7 @@
 // Storage commands are killed at their system calls. `hanse doctor` names the command, and a second run finishes it.
 import assert from 'node:assert/strict';
 import { cpSync, existsSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { kAdminRole, writePolicy } from '../harness/access.mjs';
 import { accounts, option, setKey, until } from '../harness/chain.mjs';
 import { Client } from '../harness/load.mjs';
 import { attempt, expectOutput } from '../harness/commands.mjs';
@@ -62,7 +63,8 @@ export async function interruptStorageCommands(operator) {
     operator.deleteData(0, group);
     rmSync(`${operator.data(0, group)}.initialised`);
   }
-  chain.run('client', 'init', node); // With a policy, the last write of a restore is its audit record.
+  // With a policy, the last write of a restore is its audit record.
+  writePolicy(chain, 0, kAdminRole.replace('[access]', '[access]\nanonymous = admin'));
   await killAndRepeat(operator, ['restore', backup, node], {
     stride: 1,
     afterKill: () => expectOutput(1, /interrupted/, 'chain', 'start', node),

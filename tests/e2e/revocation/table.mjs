@@ -87,7 +87,7 @@ export const credentials = [
 const kElsewhere = {
   console_port: 'It accepts none of these credentials. Its users and sessions are rows of the console database (sign-in.mjs).',
 };
-const kNotCredentials = ['[access]', '[client NAME]', '[contract NAME]', '[audit]', 'mode', 'local', 'anonymous', 'trusted_proxies', 'role', 'accounts'];
+const kNotCredentials = ['[access]', '[client NAME]', '[contract NAME]', '[audit]', 'mode', 'anonymous', 'trusted_proxies', 'role', 'accounts'];
 
 export function checkTable() {
   const read = path => readFileSync(join(root, path), 'utf8'), all = (text, pattern) => [...text.matchAll(pattern)].map(match => match[1]);

@@ -20,6 +20,7 @@ const leakedCredential = {
   async run(book, net) {
     const { dir, owner } = net.victim;
     await net.run(`hanse client init ${dir}; hanse client new ${owner} payments`);
+    net.victim.tokenFile = net.path(dir, 'rpc.token');
     const leaked = await addClient(net, 'billing', 'app');
     assert(await request(net.victim, leaked));
     const fresh = apiKeyIn((await book.step(1, { DIR: dir, NAME: 'billing' }, { only: 'rotate' })).stdout);

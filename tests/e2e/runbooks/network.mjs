@@ -18,7 +18,8 @@ export class Node {
     this.consolePort = kPorts.console + offset;
     this.gatewayConsolePort = this.consolePort;
   }
-  get native() { return `http://127.0.0.1:${this.nativePort}`; }
+  /** Once the node has an access policy, `tokenFile` names its rpc.token. */
+  get native() { return `http://127.0.0.1:${this.nativePort}${this.tokenFile ? `/key/${readFileSync(this.tokenFile, 'utf8').trim()}` : ''}`; }
   get web3() { return `http://127.0.0.1:${kPorts.web3 + this.offset}`; }
   get p2pPort() { return kPorts.p2p + this.offset; }
   /** What the manual's examples stand for when this node's operator reads them. */

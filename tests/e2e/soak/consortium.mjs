@@ -111,7 +111,7 @@ function configureNode(node) {
   editFile(node.configFile, text => text
     .replace(/(\[rpc\][^]*?^listen_host = ).*/m, '$10.0.0.0')
     .replace(/^(remote_clients|memory_budget_mb|enabled|index) = .*\n/gm, ''));
-  appendFileSync(node.configFile, `\n[limits]\nmemory_budget_mb = ${kMemoryBudgetMb}\n[console]\nenabled = yes\nindex = transactions\n`);
+  appendFileSync(node.configFile, `\n[limits]\nmemory_budget_mb = ${kMemoryBudgetMb}\n[console]\nenabled = yes\nanonymous = viewer\nindex = transactions\n`);
 }
 
 // Creates and starts the network with `program`.

@@ -102,7 +102,6 @@ std::string describe_changes(const Policy& before, const Policy& after) {
       changes.push_back(fmt::format("{} = {} (was {})", key, role_name(now), role_name(old)));
   };
   note_role("anonymous", before.anonymous_role, after.anonymous_role);
-  note_role("local", before.local_role, after.local_role);
   note_role("certificates", before.certificate_role, after.certificate_role);
   if (before.trusted_proxies != after.trusted_proxies) changes.emplace_back("changed [access] (trusted_proxies)");
   if (before.audits_reads != after.audits_reads || before.sends_without_audit != after.sends_without_audit ||

@@ -90,9 +90,9 @@ struct WalletEntry {
 
 struct Policy {
   bool only_logs = false;  // Denials are recorded, but the requests are served.
-  // The roles of callers without a credential, of those on this machine, and of certificates that no client lists.
-  // Null means that such callers are rejected.
-  RolePtr anonymous_role, local_role, certificate_role;
+  // The roles of callers without a credential, and of certificates that no client lists. Null means that such callers
+  // are rejected.
+  RolePtr anonymous_role, certificate_role;
   std::vector<std::string> trusted_proxies;  // in the form of canonical_range()
   bool audits_reads = false;
   bool audits_ahead = false;         // A transaction is recorded durably before the node gets it.

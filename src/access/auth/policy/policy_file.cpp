@@ -80,7 +80,7 @@ class PolicyParser {
   void read_access(SectionReader section) {
     policy_.only_logs = section.is_other("mode", "enforce", "log");
     policy_.anonymous_role = section.role("anonymous", policy_);
-    policy_.local_role = section.role("local", policy_);
+    std::ignore = section.text("local");  // Stored files have this key, which has no effect.
     policy_.certificate_role = section.role("certificates", policy_);
     for (const std::string& item : section.items("trusted_proxies")) {
       if (auto address = canonical_range(item)) policy_.trusted_proxies.push_back(std::move(*address));

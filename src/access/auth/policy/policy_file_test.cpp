@@ -48,7 +48,6 @@ Result<Policy> policy_from(const std::string& text) { return parse_policy({"acce
 
 TEST(PolicyFile, ReadsEverySection) {
   const Policy policy = policy_from(kWholePolicy).value();
-  EXPECT_EQ(policy.local_role->name, "admin");
   EXPECT_EQ(policy.anonymous_role, nullptr);
   EXPECT_EQ(policy.trusted_proxies, (std::vector<std::string>{"10.0.0.5", "::1"}));
   const ClientEntry& shop = policy.clients.at("shop");

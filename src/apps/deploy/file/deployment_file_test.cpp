@@ -15,7 +15,7 @@ const std::string kOneNode =
 
 Result<Deployment> parse_file(const std::string& text) {
   return parse_deployment(text, "org/deploy.ini", "bank-a", [](const std::string& path) -> Result<std::string> {
-    if (path == "org/policy.ini") return "[access]\nlocal = admin\n[role admin]\nclasses = *\n";
+    if (path == "org/policy.ini") return "[role admin]\nclasses = *\n";
     if (path == "org/secret.pem") return "-----BEGIN PRIVATE KEY-----\n";
     return fail(Code::not_found, "no such file");
   });

@@ -4,6 +4,7 @@
 
 #include <algorithm>
 
+#include "access/auth/owner_token.hpp"
 #include "apps/export/service/config.hpp"
 #include "net/address.hpp"
 #include "net/client/server_url.hpp"
@@ -40,6 +41,15 @@ void add_client_certificate(ProcessDraft& draft, const Deployment& deployment) {
   draft.set("source", "certificates", "conf");
 }
 
+// An RPC service without a policy of its own follows its node's.
+bool has_access_policy(const Process& source, const Deployment& deployment) {
+  return std::ranges::any_of(deployment.processes, [&](const Process& process) {
+    if (process.name != source.name && process.name != source.node) return false;
+    auto file = ConfigFile::parse(process.files.at(kConfigFile), kConfigFile);
+    return file && !file->text_or("rpc", "access_policy", "").empty();
+  });
+}
+
 // Prefers a port that the exporter can reach over loopback.
 void connect_to_node(ProcessDraft& draft, const Deployment& deployment) {
   Process& process = draft.process;
@@ -52,6 +62,8 @@ void connect_to_node(ProcessDraft& draft, const Deployment& deployment) {
     if (source->host != process.host || !net::is_loopback_host(host)) continue;
     process.source = source->name;
     draft.set("source", "url", "http://" + net::to_text({host, port.number}));
+    if (has_access_policy(*source, deployment))
+      draft.set("source", "token_file", auth::owner_token_file("../" + source->name));
     return;
   }
   for (const auto& [source, port] : ports) {

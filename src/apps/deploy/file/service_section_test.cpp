@@ -29,7 +29,7 @@ host = a
 
 Result<Deployment> parse_with_services(const std::string& text) {
   return parse_deployment(kTwoHosts + text, "deploy.ini", "bank", [](const std::string& path) -> Result<std::string> {
-    if (path == "policy.ini") return "[access]\nlocal = admin\n[role admin]\nclasses = *\n";
+    if (path == "policy.ini") return "[role admin]\nclasses = *\n";
     if (path.starts_with('/')) return read_text_file(path);
     return fail(Code::not_found, "absent");
   });
@@ -153,6 +153,15 @@ TEST_F(ServiceSections, AnExporterPrefersLoopback) {
   EXPECT_EQ(process("y").source, "r");
   EXPECT_PRED_FORMAT2(IsSubstring, "url = http://127.0.0.1:20200\n", process("y").files.at("export.ini"));
   EXPECT_TRUE(process("y").certificates.empty());
+  EXPECT_FALSE(process("y").files.at("export.ini").contains("token_file"));
+}
+
+TEST_F(ServiceSections, UnderAPolicyALocalExporterReadsItsSourcesToken) {
+  read(
+      "access_policy = policy.ini\n[rpc r]\nhost = b\nnode = n\n[exporter x]\nhost = a\nnode = n\n"
+      "[exporter y]\nhost = b\nnode = n\n");
+  EXPECT_PRED_FORMAT2(IsSubstring, "token_file = ../n/rpc.token\n", process("x").files.at("export.ini"));
+  EXPECT_PRED_FORMAT2(IsSubstring, "token_file = ../r/rpc.token\n", process("y").files.at("export.ini"));
 }
 
 TEST_F(ServiceSections, ARemoteExporterGetsAClientCertificate) {

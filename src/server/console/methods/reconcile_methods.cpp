@@ -4,6 +4,8 @@
 #include <filesystem>
 #include <fstream>
 
+#include "access/auth/gate.hpp"
+#include "access/auth/owner_token.hpp"
 #include "base/encoding/base64.hpp"
 #include "base/text_encoding.hpp"
 #include "net/address.hpp"
@@ -54,23 +56,28 @@ Result<std::vector<Upload>> uploads_in(const Call& call, std::string_view argume
   return uploads;
 }
 
-// Checks the port whose address session() reports: the node's, or else that of its first RPC service with one.
-bool native_port_accepts_plain_http(const node::NodeConfig& config) {
-  rpc::RpcConfig rpc = config.rpc;
-  for (const auto& [name, service] : services_in(config))
-    if (rpc.native_port.value_or(0) == 0) rpc = service.rpc;
-  return rpc.plain == net::Plain::all ||
-         (rpc.plain == net::Plain::loopback && net::is_loopback_host(net::reachable_host(rpc.listen_host)));
-}
-
+// Returns the [source] section for the node's own port or, failing that, for that of an RPC service. The job has no
+// client certificate, so it needs a port that accepts plain HTTP.
 Result<std::string> own_source_section(const Call& call) {
-  auto own = TRY(session(call));
-  // The job has no credential, and an access policy's local role applies only on the native port.
-  const bool can_use_native = own.contains("native") && native_port_accepts_plain_http(call.node.config);
-  if (!can_use_native && own.contains("web3") && own["web3_group"] == call.ledger.id())
-    return fmt::format("[source]\nurl = http://{}\n", own.value("web3", ""));
-  if (!own.contains("native")) return fail(Code::not_supported, "this node has no RPC port that serves the group");
-  return fmt::format("[source]\nurl = http://{}\ngroup = {}\n", own.value("native", ""), call.ledger.id());
+  const node::NodeConfig& config = call.node.config;
+  std::vector<std::pair<std::string, rpc::RpcConfig>> processes{{config.folder, config.rpc}};
+  for (const auto& [name, service] : services_in(config)) processes.emplace_back(service.folder, service.rpc);
+  const auto own = TRY(session(call));
+  const bool has_web3 = own.contains("web3") && own.value("web3_group", Json()) == call.ledger.id();
+  for (const auto& [folder, ports] : processes) {
+    const std::string host = net::reachable_host(ports.listen_host);
+    const bool is_loopback = net::is_loopback_host(host);
+    const bool allows_plain = ports.plain == net::Plain::all || (ports.plain == net::Plain::loopback && is_loopback);
+    const bool uses_web3 = has_web3 && ports.web3_port.value_or(0) != 0 && !(allows_plain && ports.native_port);
+    const std::uint16_t port = (uses_web3 ? ports.web3_port : ports.native_port).value_or(0);
+    if (port == 0) continue;
+    std::string text = fmt::format("[source]\nurl = http://{}\n", net::to_text({host, port}));
+    if (!uses_web3) text += fmt::format("group = {}\n", call.ledger.id());
+    if (is_loopback && call.node.gate != nullptr && call.node.gate->has_policy())
+      text += fmt::format("token_file = {}\n", auth::owner_token_file(folder));
+    return text;
+  }
+  return fail(Code::not_supported, "this node has no RPC port that serves the group");
 }
 
 // Returns the argument `rules_file`, or writes the argument `rules` as such a file.

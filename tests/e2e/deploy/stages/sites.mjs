@@ -20,7 +20,6 @@ import { nextRelease, releaseId } from '../releases.mjs';
 const kTikvDouble = join(dirname(hanse), 'tikv-double');
 const kOperatorAddress = '10.77.0.254';
 const kPolicy = `[access]
-local = admin
 anonymous = app
 [role admin]
 classes = *
