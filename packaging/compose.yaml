@@ -43,6 +43,7 @@ services:
           -e 's/^console_port = .*/console_port = 8600/' \
           -e 's/^peers = .*/peers = node0:30300, node1:30300, node2:30300, node3:30300/' \
           -e 's/^allowed_hosts = .*/&, node0, node1, node2, node3/' \
+          -e 's|^remote_clients = .*|&\nmonitoring_clients = 10.0.0.0/8, 172.16.0.0/12, 192.168.0.0/16|' \
           -e '/^file = /d' new/node?/config.ini
         mv new chain
         echo "created a chain with four nodes"

@@ -3,7 +3,7 @@
 // Copyright the Hanse authors
 // Which browser origins and host names the RPC ports accept. All requests go to loopback, with the header fields of a browser.
 import assert from 'node:assert/strict';
-import { spawn, spawnSync } from 'node:child_process';
+import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { request } from 'node:http';
@@ -51,16 +51,17 @@ async function checkConfigurations(chain, file) {
   const cases = [
     [undefined, text => text],
     [kOrigin, text => setKey('allowed_hosts', kHost)(setKey('allowed_origins', kOrigin)(text))],
-    ['*', text => text.replace(/^allowed_.*\n/gm, '')],
+    ['*', text => text.replace(/^(allowed_\w+) =.*/gm, '$1 = *')],
+    [undefined, text => text.replace(/^allowed_.*\n/gm, '')],
   ];
   for (const [allowed, edit] of cases) {
     writeFileSync(file, edit(readFileSync(file, 'utf8')));
     chain.start();
     for (const url of [chain.web3(0), chain.native(0)]) await checkPort(url, allowed);
     assert.equal((await send(`${chain.console(0)}/api/v1/blocks`, 'GET', { Origin: chain.console(0) }))[0], 200);
+    const monitoring = `http://127.0.0.1:${readFileSync(file, 'utf8').match(/^console_port = (\d+)/m)[1]}`;
+    for (const page of ['metrics', 'problems']) assert.equal((await send(`${monitoring}/${page}`, 'GET', { Host: kHost }))[0], allowed ? 200 : 403);
     chain.stop();
-    const { stdout } = spawnSync(hanse, ['doctor', chain.dir], { encoding: 'utf8' });
-    assert.equal(/warning +origins/.test(stdout), allowed === '*', stdout);
   }
 }
 

@@ -78,9 +78,11 @@ networkPolicy:
   # The P2P port always accepts the release's own pods. With `p2p.external` and an empty list, it accepts every source.
   peers: []
   clients: [{podSelector: {}}]     # The Web3 and FISCO BCOS ports. The default is all pods of the namespace.
-  monitoring: [{podSelector: {}}]  # The metrics port, which has no authentication.
+  monitoring: [{podSelector: {}}]  # The metrics port.
 
 monitoring:
+  # `podMonitor` opens the metrics to the private addresses that `networkPolicy.monitoring` admits. Without one of the
+  # two, list Prometheus in `config.rpc.monitoring_clients`.
   podMonitor: false  # Needs the Prometheus Operator.
   alerts: false      # Needs the Prometheus Operator. Enable it in only one release.
   labels: {}         # The labels by which your Prometheus selects these two objects.

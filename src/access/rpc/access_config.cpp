@@ -22,8 +22,14 @@ void update_access_settings(RpcConfig& current, const RpcConfig& read) {
   current.web3_plain = read.web3_plain;
 }
 
+net::OriginPolicy origin_policy_of(const RpcConfig& config) {
+  std::vector<std::string> hosts = config.allowed.hosts.value_or(std::vector<std::string>());
+  hosts.push_back(config.listen_host);
+  return {.origins = config.allowed.origins, .hosts = std::move(hosts)};
+}
+
 bool must_secure_clients(const RpcConfig& config) {
-  return config.secures_remote_clients.value_or(false) && !net::is_loopback_host(config.listen_host) &&
+  return config.secures_remote_clients.value_or(true) && !net::is_loopback_host(config.listen_host) &&
          (config.web3_port || config.native_port || config.wasm_port);
 }
 

@@ -15,7 +15,10 @@ Result<void> load_policy(auth::Gate& gate, const RpcConfig& config);
 // Copies the settings that SIGHUP may change. A policy or certificate that is in use is never unset.
 void update_access_settings(RpcConfig& current, const RpcConfig& read);
 
-// Returns true if `remote_clients = secured` applies, because the client ports can be reached from other machines.
+// Returns the allowed origins and host names. They include `listen_host`, by which local commands connect.
+net::OriginPolicy origin_policy_of(const RpcConfig& config);
+
+// Returns true if other machines can reach the client ports, unless the operator has set `remote_clients = open`.
 bool must_secure_clients(const RpcConfig& config);
 // Fails with bad_config if the ports must be secured and are not.
 Result<void> check_clients_secured(const RpcConfig& config, bool has_policy, bool has_web3_tls);

@@ -6,6 +6,7 @@
 #include <ranges>
 
 #include "access/auth/address_range.hpp"
+#include "access/rpc/access_config.hpp"
 #include "access/rpc/process_status.hpp"
 #include "base/text_encoding.hpp"
 #include "codec/json_writer.hpp"
@@ -156,16 +157,26 @@ std::string traffic_metrics(const std::vector<GroupEndpoint>& groups) {
   return page.render();
 }
 
-// Commands on this machine connect over loopback or from the listen address. A proxy there does too, for anyone.
-bool may_monitor(const RpcConfig& config, const net::HttpRequest& request) {
-  if (!config.monitoring_clients) return true;
+// Commands on this machine connect over loopback or from the listen address. So do a proxy there, for anyone, and a
+// browser there, for any web page.
+Result<void> check_monitoring_client(const RpcConfig& config, const net::HttpRequest& request) {
   const std::string address = auth::peer_address(request.peer);
-  const bool is_local = request.is_from_loopback || address == auth::canonical_range(config.listen_host);
-  if (is_local && !net::has_proxy_field(request)) return true;
-  return std::ranges::any_of(*config.monitoring_clients, [&](const std::string& listed) {
+  const auto covers_address = [&](const std::string& listed) {
     const auto range = auth::canonical_range(listed);
     return range && auth::is_in_range(address, *range);
-  });
+  };
+  if (config.monitoring_clients && std::ranges::any_of(*config.monitoring_clients, covers_address)) return {};
+  const bool is_local = request.is_from_loopback || address == auth::canonical_range(config.listen_host);
+  if (!is_local || net::has_proxy_field(request))
+    return fail(Code::refused, "this address is not listed in [rpc] monitoring_clients");
+  return net::check_request(origin_policy_of(config), request);
+}
+
+// Load balancers and kubelets need only the status of a health check, which names nothing.
+net::HttpReply with_status_only(net::HttpReply reply, const std::string& reason) {
+  return [reply = std::move(reply), reason](const net::HttpResponse& response) mutable {
+    reply(plain(response.status, fmt::format("only the status is shown: {}\n", reason)));
+  };
 }
 
 }  // namespace
@@ -193,9 +204,12 @@ net::HttpHandler monitoring_handler(const RpcConfig& config, std::function<std::
                                             : nullptr;
     const bool shows_metrics = path == "/metrics" || path == kProcessStatusPath;
     if (other_paths && page == nullptr && !shows_metrics) return other_paths(std::move(request), std::move(reply));
-    if (!may_monitor(config, request)) {
-      reply(plain(403, "this address is not listed in [rpc] monitoring_clients\n"));
-      return;
+    if (const auto allowed = check_monitoring_client(config, request); !allowed) {
+      if (page != health && page != readiness) {
+        reply(plain(403, allowed.error().text + "\n"));
+        return;
+      }
+      reply = with_status_only(std::move(reply), allowed.error().text);
     }
     if (request.method != "GET" && request.method != "HEAD") return reply(plain(405, "method not allowed; use GET\n"));
     if (path == "/metrics")

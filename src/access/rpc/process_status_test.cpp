@@ -17,7 +17,8 @@ ProcessStatus served_status(Registry& metrics) {
   const auto login = [](const net::HttpRequest&, net::HttpReply reply) { reply({.status = 401}); };
   net::HttpResponse response;
   const net::HttpHandler handler = monitoring_handler({}, no_groups, metrics, login);
-  handler({.method = "GET", .target = kProcessStatusPath}, [&](net::HttpResponse sent) { response = std::move(sent); });
+  handler({.method = "GET", .target = kProcessStatusPath, .is_from_loopback = true},
+          [&](net::HttpResponse sent) { response = std::move(sent); });
   EXPECT_EQ(response.status, 200);
   return tars::decode<ProcessStatus>(as_bytes(response.body)).value();
 }
@@ -33,16 +34,37 @@ int status_for(const RpcConfig& config, net::HttpRequest request) {
   return status;
 }
 
-TEST(MonitoringClients, OnlyListedMachinesAndThisOneReadMetricsAndHealth) {
+TEST(MonitoringClients, OnlyListedMachinesAndThisOneReadMetricsAndProblems) {
   const RpcConfig config{.listen_host = "10.0.0.1", .monitoring_clients = {{"10.1.0.0/16", "FD00::5"}}};
-  for (const std::string target : {"/metrics", "/process-status", "/problems", "/healthz", "/readyz?t=1"}) {
+  for (const std::string target : {"/metrics", "/process-status", "/problems"}) {
     SCOPED_TRACE(target);
-    EXPECT_EQ(status_for({}, {.target = target, .peer = "10.2.0.1:4711"}), 200);
+    EXPECT_EQ(status_for({}, {.target = target, .peer = "10.2.0.1:4711"}), 403);
     EXPECT_EQ(status_for(config, {.target = target, .peer = "10.2.0.1:4711"}), 403);
     for (const char* peer : {"10.1.7.7:4711", "[::ffff:10.1.7.7]:4711", "[fd00::5]:4711", "10.0.0.1:4711"})
       EXPECT_EQ(status_for(config, {.target = target, .peer = peer}), 200) << peer;
   }
   EXPECT_EQ(status_for(config, {.target = "/api/v1", .peer = "10.2.0.1:4711"}), 200);
+}
+
+TEST(MonitoringClients, OthersGetOnlyTheStatusOfAHealthCheck) {
+  Registry metrics;
+  const net::HttpHandler handler = monitoring_handler({}, [] { return std::vector<GroupEndpoint>(); }, metrics);
+  for (const auto& [target, status] : {std::pair("/healthz", 200), {"/readyz", 200}, {"/readyz?group=secret", 503}}) {
+    net::HttpResponse response;
+    handler({.method = "GET", .target = target, .peer = "10.2.0.1:4711"},
+            [&](net::HttpResponse sent) { response = std::move(sent); });
+    EXPECT_EQ(response.status, status) << target;
+    EXPECT_TRUE(response.body.starts_with("only the status is shown")) << response.body;
+  }
+}
+
+TEST(MonitoringClients, AWebPageOnThisMachineReadsNothing) {
+  for (const char* target : {"/metrics", "/process-status", "/problems"}) {
+    const net::HttpRequest request{
+        .target = target, .fields = {{"Host", "node.example:8600"}}, .peer = "127.0.0.1:1", .is_from_loopback = true};
+    EXPECT_EQ(status_for({}, request), 403) << target;
+    EXPECT_EQ(status_for({.allowed = {.hosts = {{"node.example"}}}}, request), 200) << target;
+  }
 }
 
 TEST(MonitoringClients, AProxyOnThisMachineMustBeListed) {

@@ -39,7 +39,7 @@ struct RpcConfig {
   std::string web3_ca_file = {}, web3_cert_file = {}, web3_key_file = {};
   std::optional<net::Plain> web3_plain = {};        // Unset: `loopback` if the port has a certificate, otherwise `all`.
   std::optional<bool> secures_remote_clients = {};  // See check_clients_secured() in access_config.hpp.
-  // Addresses and CIDR ranges of the other machines that may read metrics and health. Unset: all.
+  // Addresses and CIDR ranges of the other machines that may read metrics and problems.
   std::optional<std::vector<std::string>> monitoring_clients = {};
 };
 

@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <future>
 
+#include "access/rpc/access_config.hpp"
 #include "access/port/call_id.hpp"
 #include "access/rpc/facades.hpp"
 #include "access/rpc/fisco/long_request.hpp"
@@ -161,9 +162,7 @@ auto report_refusals(Log log) {
 }
 
 net::HttpServerConfig jsonrpc_port_config(const RpcConfig& config, const Log& log) {
-  net::OriginPolicy policy = config.allowed;
-  if (policy.hosts) policy.hosts->push_back(config.listen_host);  // local commands connect by this name
-  return {.turned_away = report_refusals(log), .origin_policy = std::move(policy)};
+  return {.turned_away = report_refusals(log), .origin_policy = origin_policy_of(config)};
 }
 
 net::Plain web3_plain(bool has_tls, std::optional<net::Plain> configured) {

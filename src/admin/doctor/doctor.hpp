@@ -63,7 +63,6 @@ std::optional<Finding> limit_problem(std::uint64_t open_files_max, std::size_t g
 // doctor_network.cpp
 void look_at_ports(const Patient& node, Findings& out);
 // Warns if the RPC ports accept every origin or host name only because config.ini lacks the keys.
-void look_at_origins(const rpc::RpcConfig& config, Findings& out);
 void look_at_peers(const Patient& node, Findings& out);
 bool look_at_release(const std::string& build, Findings& out);  // Returns false if it is too old to work with ours.
 void look_at_version(const Patient& node, Findings& out);

@@ -43,12 +43,12 @@ void look_at_exposure(const LocalProcess& process, const rpc::RpcConfig& own, co
   const bool node_lacks_policy = node != nullptr
                                      ? node->access_policy_file.empty()
                                      : process.pid != 0 && running_policy_fingerprint(process) == std::uint64_t{0};
-  const bool is_required = own.secures_remote_clients.value_or(false);
+  const bool is_required = own.secures_remote_clients.value_or(true);
   const auto report = [&](std::string_view lack, std::string fix) {
     Finding& finding = out.emplace_back(client_warning(
         fmt::format("[rpc] listen_host is {}, and {}", own.listen_host, lack), std::move(fix), !is_required));
     finding.stops = is_required;
-    if (is_required) finding.text += "; `remote_clients = secured` does not allow that";
+    if (is_required) finding.text += "; only `remote_clients = open` allows that";
   };
   if (own.access_policy_file.empty() && node_lacks_policy)
     report(own.web3_port ? "there is no access policy, so anyone who reaches the Web3 port can read the whole ledger"

@@ -38,6 +38,8 @@ TEST(DoctorClients, AnExposedPortIsAdviceUnlessTheNodeWouldNotStart) {
   EXPECT_PRED_FORMAT2(IsSubstring, "error: [rpc] listen_host is 0.0.0.0, and there is no access",
                       client_findings(chain));
   chain.edit("node0/config.ini", {{"rpc", "remote_clients", std::nullopt}});
+  EXPECT_PRED_FORMAT2(IsSubstring, "error: [rpc] listen_host", client_findings(chain));
+  chain.edit("node0/config.ini", {{"rpc", "remote_clients", "open"}});
   chain.init();
   EXPECT_EQ(client_findings(chain), "advice: [rpc] listen_host is 0.0.0.0, and the Web3 port has no TLS\n");
   chain.enable_tls();

@@ -133,19 +133,6 @@ void look_at_ports(const Patient& node, Findings& out) {
   if (node.pid) ask_health(node.config, out);
 }
 
-void look_at_origins(const rpc::RpcConfig& config, Findings& out) {
-  if (!config.web3_port && !config.native_port && !config.wasm_port) return;
-  if (config.allowed.origins && config.allowed.hosts) return;
-  out.push_back({.stops = false,
-                 .subject = "origins",
-                 .text = fmt::format("[rpc] {} is not set, so any web page can read the chain through a browser that "
-                                     "reaches the RPC ports",
-                                     config.allowed.origins ? "allowed_hosts" : "allowed_origins"),
-                 .fix = "in config.ini, set [rpc] allowed_origins to your applications' origins (or leave the value "
-                        "empty) and allowed_hosts to the host names that clients use, then restart; * allows all",
-                 .is_advisory = true});
-}
-
 // All at once: each may take its time to say nothing.
 void look_at_peers(const Patient& node, Findings& out) {
   std::vector<std::pair<std::string, std::future<std::string>>> asked;

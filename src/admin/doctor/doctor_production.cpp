@@ -219,11 +219,8 @@ Result<void> check_payment_ids(const Installation& site, Shortfalls& out) {
 }
 
 Result<void> check_monitoring(const Installation& site, Shortfalls& out) {
-  for (const auto& [process, rpc] : site.processes) {
+  for (const auto& [process, rpc] : site.processes)
     if (!rpc.console_port) out.push_back(process.name + " has no port for metrics and health checks");
-    else if (!net::is_loopback_host(rpc.listen_host) && !rpc.monitoring_clients)
-      out.push_back(process.name + " shows its metrics to every machine that reaches it");
-  }
   return {};
 }
 
@@ -268,7 +265,7 @@ constexpr ProductionCheck kProductionChecks[] = {
     {"tls", check_client_tls, "run `hanse certificate web3`; set neither [rpc] plain nor web3_plain to all", false},
     {"console", check_console_role, "remove [console] anonymous, and create users with `hanse console DIR save-user`"},
     {"audit", check_audit, "run `hanse client init`, and leave [audit] when_failing at reject"},
-    {"monitoring", check_monitoring, "set [rpc] console_port and monitoring_clients", false},
+    {"monitoring", check_monitoring, "set [rpc] console_port", false},
     {"backups", check_backups, "set [backup] directory, and let the node finish a backup"},
     {"payments", check_payment_ids, "run `hanse proposal new DIR setting feature_payment_ids 1`"},
 };

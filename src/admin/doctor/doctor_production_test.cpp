@@ -139,15 +139,13 @@ TEST(DoctorProduction, ReachablePortsMustBeProtected) {
   const TestAccessChain chain;
   const std::string node = chain.at("node0");
   for (const char* check : {"tls", "monitoring", "console"}) EXPECT_EQ(production_verdict(node, check), "passed");
-  edit_node0(chain, {{"rpc", "listen_host", "0.0.0.0"},
-                     {"rpc", "remote_clients", "open"},
-                     {"rpc", "monitoring_clients", std::nullopt}});
+  edit_node0(chain, {{"rpc", "listen_host", "0.0.0.0"}, {"rpc", "remote_clients", "open"}});
   EXPECT_EQ(production_verdict(node, "tls"), "node0 accepts remote Ethereum clients without TLS\n");
-  EXPECT_PRED_FORMAT2(IsSubstring, "every machine", production_verdict(node, "monitoring"));
   chain.enable_tls();
-  edit_node0(chain, {{"rpc", "monitoring_clients", "10.0.0.1"}});
   EXPECT_EQ(production_verdict(node, "tls"), "passed");
-  EXPECT_EQ(production_verdict(node, "monitoring"), "passed");
+  edit_node0(chain, {{"rpc", "console_port", std::nullopt}});
+  EXPECT_PRED_FORMAT2(IsSubstring, "no port for metrics", production_verdict(node, "monitoring"));
+  edit_node0(chain, {{"rpc", "console_port", "8600"}});
   edit_node0(chain, {{"rpc", "plain", "all"}, {"rpc", "web3_plain", "all"}});
   EXPECT_PRED_FORMAT2(IsSubstring, "FISCO BCOS clients", production_verdict(node, "tls"));
   EXPECT_PRED_FORMAT2(IsSubstring, "Ethereum clients", production_verdict(node, "tls"));

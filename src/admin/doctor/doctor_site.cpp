@@ -34,7 +34,6 @@ Findings findings_in_site(const ProcessHealth& health, const Examined& owner) {
   if (const std::string names = node::recorded_stale_access(process.folder); !names.empty() && process.pid == 0)
     out.push_back({true, "failover", "it will not serve, because these differ from the former primary's: " + names,
                    node::stale_access_fix(process.folder)});
-  if (process.role == Role::rpc) look_at_origins(health.config.rpc, out);
   if (const auto& link = health.config.link) {
     look_at_mode(link->key_file, out);
     look_at_mode(process.folder + "/site/ca.key", out);

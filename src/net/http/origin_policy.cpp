@@ -25,11 +25,11 @@ bool matches(std::string_view pattern, std::string_view text) {
 }
 
 bool is_listed(const Patterns& patterns, std::string_view text) {
-  return !patterns || std::ranges::any_of(*patterns, [&](const std::string& one) { return matches(one, text); });
+  return patterns && std::ranges::any_of(*patterns, [&](const std::string& one) { return matches(one, text); });
 }
 
 bool is_allowed_host(const Patterns& hosts, std::string_view authority) {
-  if (!hosts || authority.empty()) return true;
+  if (authority.empty()) return true;
   if (std::ranges::count(authority, ':') > 1) return true;  // an IPv6 address, which some SDKs send without brackets
   const std::string host(authority.substr(0, authority.find(':')));
   in_addr address{};
@@ -88,7 +88,7 @@ Result<void> check_request(const OriginPolicy& policy, const HttpRequest& reques
 }
 
 std::vector<HttpField> cors_fields(const OriginPolicy& policy, std::string_view origin) {
-  if (!policy.origins || std::ranges::count(*policy.origins, "*") > 0) return {{"Access-Control-Allow-Origin", "*"}};
+  if (policy.origins && std::ranges::count(*policy.origins, "*") > 0) return {{"Access-Control-Allow-Origin", "*"}};
   if (origin.empty() || !is_listed(policy.origins, origin)) return {};
   return {{"Access-Control-Allow-Origin", std::string(origin)}, {"Vary", "Origin"}};
 }

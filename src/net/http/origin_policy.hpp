@@ -14,7 +14,7 @@
 
 namespace hanse::net {
 
-// A list that is not set allows everything. Patterns ignore case and may contain one `*`, which matches any text.
+// A list that is not set counts as empty. Patterns ignore case and may contain one `*`, which matches any text.
 struct OriginPolicy {
   std::optional<std::vector<std::string>> origins;  // such as https://app.example.com
   std::optional<std::vector<std::string>> hosts;    // IP addresses and localhost are always allowed

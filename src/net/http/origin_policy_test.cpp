@@ -25,6 +25,13 @@ TEST(OriginPolicy, AcceptsAddressesAndListedHostNames) {
   EXPECT_TRUE(check_request(example_policy(), {.fields = {{"Host", "other.example"}}, .has_tls = true}));
 }
 
+TEST(OriginPolicy, AListThatIsNotSetAllowsNothing) {
+  EXPECT_TRUE(check_request({}, {.method = "POST", .fields = {{"Host", "localhost:8545"}}}));
+  EXPECT_FALSE(check_request({}, {.method = "POST", .fields = {{"Host", "node.example"}}}));
+  EXPECT_FALSE(check_request({}, {.method = "POST", .fields = {{"Origin", "https://app.example"}}}));
+  EXPECT_TRUE(cors_fields({}, "https://app.example").empty());
+}
+
 TEST(OriginPolicy, AcceptsListedOriginsAndItsOwn) {
   for (const char* origin : {"https://app.example", "https://pay.bank.example", "http://localhost:8545"})
     EXPECT_TRUE(is_accepted("localhost:8545", origin)) << origin;

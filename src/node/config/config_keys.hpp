@@ -263,7 +263,7 @@ void rpc_keys(rpc::RpcConfig& rpc, const Path& path, auto&& key) {
   key("rpc", "web3_port", rpc.web3_port, kPort, "Port for [Ethereum clients](../develop/ethereum.md). Disabled if unset; 0 picks a free port.", kPerProcess | kPerService);
   key("rpc", "web3_groups", rpc.web3_groups, kGroupIds, "Groups that the Web3 port serves at `/groups/ID`. They must use the standard crypto suite. All other paths serve the first group with that suite.", kPerService);
   key("rpc", "console_port", rpc.console_port, kPort, "Port for [metrics, health checks](../operate/monitoring.md) and a node's console. Disabled if unset; 0 picks a free port.", kPerProcess);
-  key("rpc", "monitoring_clients", rpc.monitoring_clients, kAddressRanges, "Other machines that may read [metrics and health checks](../operate/monitoring.md#restrict-access). An empty value allows none. **If unset, all are allowed.**", kPerService);
+  key("rpc", "monitoring_clients", rpc.monitoring_clients, kAddressRanges, "Other machines that may read [metrics and problems](../operate/monitoring.md#restrict-access).", kPerService);
   key("rpc", "ca", rpc.ca_file, path, "CA certificate used to verify FISCO BCOS clients. Defaults to `[p2p] ca`.", kAtTakeover);
   key("rpc", "certificate", rpc.cert_file, path, "Server certificate for the native port. Defaults to `[p2p] certificate`.");
   key("rpc", "key", rpc.key_file, path, "Private key for `certificate`. Defaults to `[p2p] key`.");
@@ -273,10 +273,10 @@ void rpc_keys(rpc::RpcConfig& rpc, const Path& path, auto&& key) {
   key("rpc", "web3_key", rpc.web3_key_file, path, "Required with `web3_certificate`. Its private key.", kReloadsIfSet);
   key("rpc", "web3_ca", rpc.web3_ca_file, path, "If set, TLS clients of the Web3 port must present a certificate from one of these CAs.", kReloadsIfSet);
   key("rpc", "web3_plain", rpc.web3_plain, Choice{"all, loopback, none"}, "Which clients may use the Web3 port without TLS. Defaults to `loopback` if the port has a certificate, and otherwise to `all`. An RPC service without its own certificate applies the stricter of its value and the node's.", kReloadsIfSet | kPerService | kAdmits);
-  key("rpc", "access_policy", rpc.access_policy_file, path, "The [access policy](access-policy.md) of the native and Web3 ports. **If unset, every client that can connect may call every method.**", kReloadsIfSet);
-  key("rpc", "remote_clients", rpc.secures_remote_clients, Choice{"open, secured"}, "With `secured`, a `listen_host` other than loopback requires an access policy and TLS on the Web3 port. If unset, it behaves as `open`.", kPerService | kAdmits);
-  key("rpc", "allowed_origins", rpc.allowed.origins, kBrowserOrigins, "Browser origins that may call the native and Web3 ports (CORS and WebSocket). An empty value allows none. **If unset, all origins are allowed.**", kAtTakeover | kPerService);
-  key("rpc", "allowed_hosts", rpc.allowed.hosts, kHostNames, "Host names accepted in non-TLS requests to the native and Web3 ports, in addition to IP addresses, `localhost` and `listen_host`. **If unset, all names are accepted.**", kAtTakeover | kPerService);
+  key("rpc", "access_policy", rpc.access_policy_file, path, "The [access policy](access-policy.md) of the native and Web3 ports. Without one, clients need no credential.", kReloadsIfSet);
+  key("rpc", "remote_clients", rpc.secures_remote_clients, Choice{"open, secured"}, "Unless this is `open`, a `listen_host` other than loopback requires an access policy and TLS on the Web3 port.", kPerService | kAdmits);
+  key("rpc", "allowed_origins", rpc.allowed.origins, kBrowserOrigins, "Browser origins that may call the native and Web3 ports (CORS and WebSocket).", kAtTakeover | kPerService);
+  key("rpc", "allowed_hosts", rpc.allowed.hosts, kHostNames, "Host names accepted in non-TLS requests to the native and Web3 ports and for metrics, in addition to IP addresses, `localhost` and `listen_host`.", kAtTakeover | kPerService);
   key("rpc", "body_bytes_max", rpc.body_bytes_max, Number{1024, 256u << 20, "bytes"}, "Maximum size of a request.", kPerService);
   key("rpc", "javascript_tracers", rpc.javascript_tracers, Choice{"no, yes"}, "Whether the `debug_trace*` methods run JavaScript tracers supplied by clients. At most two run at a time, each in its own process.");
 }

@@ -14,10 +14,6 @@
 namespace hanse::light {
 namespace {
 
-// A light client has no configuration file to show that it predates the origin checks, so the genesis decides: releases
-// without those checks could not set this feature.
-bool predates_origin_checks(const Genesis& genesis) { return !genesis.config.features.has(Feature::execution_v2); }
-
 Result<net::OriginPolicy> origin_policy_of(const LightRequest& options) {
   for (const std::string& origin : options.origins)
     if (!net::is_origin_pattern(origin))
@@ -27,8 +23,6 @@ Result<net::OriginPolicy> origin_policy_of(const LightRequest& options) {
   for (const std::string& host : options.hosts)
     if (!net::is_host_pattern(host))
       return fail(Code::bad_request, "--allowed-hosts {}: expected * or a host name without a port", printable(host));
-  if (options.origins.empty() && options.hosts.empty() && predates_origin_checks(options.config.genesis))
-    return net::OriginPolicy();
   std::vector<std::string> hosts = options.hosts;
   hosts.push_back(options.config.host);
   return net::OriginPolicy{.origins = options.origins, .hosts = std::move(hosts)};
@@ -63,9 +57,6 @@ Result<void> run_light(LightRequest options, const std::function<void(const Runn
   const node::StopSignals stop;
   const auto log = TRY(Log::open({}));
   const auto client = TRY(LightClient::start(config, log.with("light", group)));
-  if (!config.allowed.origins)
-    log.with("light", group)
-        .warn("any web page can read the chain through this port; use --allowed-hosts localhost to prevent that");
   const std::string url = "http://" + net::to_text({config.host, client->port()});
   const std::string fingerprint = proof::fingerprint_of(config.genesis.to_text());
   on_ready({group, url, fingerprint});

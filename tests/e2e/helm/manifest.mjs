@@ -5,7 +5,7 @@ import assert from 'node:assert/strict';
 import { execFileSync } from 'node:child_process';
 import { copyFileSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { hanse, root, rpc } from '../harness/chain.mjs';
+import { root, rpc } from '../harness/chain.mjs';
 import { command } from './release.mjs';
 import { transact } from './web3.mjs';
 
@@ -17,8 +17,7 @@ const kManifest = join(root, 'tests/e2e/helm/released-manifest.yaml');
  */
 async function applyManifest(release, binary) {
   const { directory } = release;
-  const open = binary === hanse ? ['--remote-clients', 'open'] : [];
-  execFileSync(binary, ['chain', 'new', directory, '--nodes', '4', '--chain', 'old', '--group', 'first', ...open]);
+  execFileSync(binary, ['chain', 'new', directory, '--nodes', '4', '--chain', 'old', '--group', 'first', '--remote-clients', 'open']);
   const archives = [0, 1, 2, 3].map(index => {
     const file = join(directory, `hanse-${index}.tar.gz`);
     execFileSync('tar', ['-czf', file, '-C', join(directory, `node${index}`), '.']);

@@ -67,19 +67,6 @@ export const filePermissions = {
   },
 };
 
-export const exposedPort = {
-  section: 'runbooks/node.md#exposed-port',
-  async run(book, net) {
-    const node = net.nodes[0];
-    const undo = edit(net, node, 'config.ini', text => text.replace(/^allowed_origins =.*\n/m, ''));
-    await restart(net, node);
-    assert.doesNotMatch((await book.step('check', {})).stdout, /^HTTP\S+ 403/);
-    undo();
-    await restart(net, node);
-    assert.match((await book.step('check', {})).stdout, /^HTTP\S+ 403/);
-  },
-};
-
 export const unreachablePeer = {
   section: 'runbooks/network.md#unreachable-peer',
   async run(book, net) {

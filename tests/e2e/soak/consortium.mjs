@@ -106,11 +106,13 @@ async function createChannel(network) {
   rmSync(generated, { recursive: true });
 }
 
-// The client ports are open at first, as on a node of a release without access control.
+// The client ports are open at first.
 function configureNode(node) {
   editFile(node.configFile, text => text
     .replace(/(\[rpc\][^]*?^listen_host = ).*/m, '$10.0.0.0')
-    .replace(/^(remote_clients|memory_budget_mb|enabled|index) = .*\n/gm, ''));
+    .replace(/^monitoring_clients = .*\n/m, '')
+    .replace(/^remote_clients = .*/m, `remote_clients = open\nmonitoring_clients = ${kBridgeHost}`)
+    .replace(/^(memory_budget_mb|enabled|anonymous|index) = .*\n/gm, ''));
   appendFileSync(node.configFile, `\n[limits]\nmemory_budget_mb = ${kMemoryBudgetMb}\n[console]\nenabled = yes\nanonymous = viewer\nindex = transactions\n`);
 }
 

@@ -49,6 +49,10 @@ app.kubernetes.io/instance: {{ .Release.Name | quote }}
 {{- define "hanse.settings" -}}
 {{- $p2p := dict "listen_host" "0.0.0.0" "listen_port" 30300 }}
 {{- $rpc := dict "listen_host" "0.0.0.0" "native_port" 20200 "console_port" 8600 }}
+{{- /* Prometheus's pod address changes, so the network policy selects who may read the metrics. */}}
+{{- if and .Values.monitoring.podMonitor .Values.networkPolicy.enabled }}
+  {{- $_ := set $rpc "monitoring_clients" "10.0.0.0/8, 100.64.0.0/10, 172.16.0.0/12, 192.168.0.0/16, fc00::/7" }}
+{{- end }}
 {{- if .Values.p2p.external }}
   {{- $peers := list }}
   {{- range until (int .Values.nodes) }}

@@ -71,8 +71,6 @@ std::set<std::string> known_peers(const Context& context, const node::NodeConfig
 SectionLines missing_settings(const Context& context, const node::NodeConfig& current, const node::NodeConfig& wanted) {
   Settings before = effective_settings(current), after = effective_settings(wanted);
   const std::vector<std::string> hosts = split_list(after["rpc.allowed_hosts"]);
-  if (!before.contains("rpc.allowed_hosts")) before["rpc.allowed_hosts"] = "*";
-  if (!before.contains("rpc.allowed_origins")) before["rpc.allowed_origins"] = "*";
   std::set<std::string> harmless{"node.name", "rpc.web3_groups"};
   if (is_within(before["p2p.peers"], known_peers(context, wanted))) harmless.insert("p2p.peers");
   if (is_within(before["rpc.allowed_hosts"], {hosts.begin(), hosts.end()})) harmless.insert("rpc.allowed_hosts");

@@ -31,7 +31,6 @@ constexpr std::pair<std::string_view, const char*> kRunbookBySubject[] = {
     {"backup", "docs/operate/runbooks/node.md#failing-backups"},
     {"change", "docs/operate/runbooks/node.md#interrupted-command"},
     {"interrupted", "docs/operate/runbooks/node.md#interrupted-command"},
-    {"origins", "docs/operate/runbooks/node.md#exposed-port"},
     {"version", "docs/operate/runbooks/node.md#version-mismatch"},
     {"peer", "docs/operate/runbooks/network.md#unreachable-peer"},
     {"no_peers", "docs/operate/runbooks/network.md#unreachable-peer"},

@@ -29,7 +29,7 @@ async function watchChain(operator, directory) {
   await untilInstances('up{job="hanse"} == 0', all);
 
   // The operator follows the warning's advice.
-  operator.set('settings', { 'rpc.listen_host': '0.0.0.0', 'rpc.remote_clients': 'open' });
+  operator.set('settings', { 'rpc.listen_host': '0.0.0.0', 'rpc.remote_clients': 'open', 'rpc.monitoring_clients': '10.77.0.0/24' });
   operator.set('exporter reports', { node: 'node1', host: 'host1', 'export.monitoring': '0.0.0.0:9300' });
   await operator.expect(0, 'apply');
   assert.deepEqual((await operator.json(0, 'monitoring', '--out', directory)).warnings, []);
