@@ -260,6 +260,19 @@ await accept('client commands on a Pro site', { nodes: 1, form: 'pro', args: ['-
   await checkStandby(chain, token);
 });
 
+await accept('a new chain passes each production check that needs no decision', { form: 'air', funded: false }, async chain => {
+  const failedChecks = () => {
+    const { nodes } = JSON.parse(attempt('doctor', '--production', join(chain.dir, 'node0'), '-o', 'json').output);
+    const subjects = nodes[0].findings.map((/** @type {any} */ one) => one.subject);
+    return [...new Set(subjects)].filter(subject => !['disk', 'limits'].includes(subject)); // These depend on the machine.
+  };
+  chain.start();
+  await until('the nodes are connected', 30_000, () => chain.status().every((/** @type {any} */ node) => node.peers === 3));
+  assert.deepEqual(failedChecks(), ['organisations', 'keys', 'encryption', 'access', 'audit', 'backups']);
+  chain.run('client', 'init', chain.dir);
+  assert.deepEqual(failedChecks(), ['organisations', 'keys', 'encryption', 'backups']);
+});
+
 // No machine has this address (RFC 5737), so a node that passes the guard fails to bind it and exits.
 for (const args of [[], ['--remote-clients', 'open']])
   await accept(`a new node whose listen_host is edited, with options [${args.join(' ')}]`, { nodes: 1, form: 'air', args }, (/** @type {Chain} */ chain) => {

@@ -5,8 +5,8 @@
 #include <algorithm>
 #include <future>
 
-#include "access/rpc/access_config.hpp"
 #include "access/port/call_id.hpp"
+#include "access/rpc/access_config.hpp"
 #include "access/rpc/facades.hpp"
 #include "access/rpc/fisco/long_request.hpp"
 #include "access/rpc/fisco2/handlers.hpp"

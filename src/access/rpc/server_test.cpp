@@ -18,6 +18,7 @@ constexpr std::string_view kAskNumber = R"({"jsonrpc":"2.0","id":1,"method":"eth
 struct Served {
   explicit Served(Suite suite = Suite::standard) : asked(suite) {
     RpcConfig config{.web3_port = 0, .native_port = 0, .console_port = 0, .body_bytes_max = 64u << 10};
+    config.allowed.origins = config.allowed.hosts = std::vector<std::string>{"*"};
     if (suite == Suite::sm) config.web3_port.reset();
     auto started = Server::start(config, {asked.group()}, asked.amop, asked.metrics, {});
     CHECK(started);

@@ -140,7 +140,6 @@ Findings examine(const Patient& node) {
   look_at_tikv(node, out);
   look_at_channels(node, out);
   look_at_ports(node, out);
-
   look_at_peers(node, out);
   look_at_version(node, out);
   return out;

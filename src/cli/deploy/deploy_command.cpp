@@ -28,7 +28,8 @@ Result<Answer> deploy_init(const deploy::InitRequest& request) {
   JsonWriter json;
   json.begin_object().key("file").text(file);
   return Answer{fmt::format("created {0}\nThe directory holds your CA and voting key: keep it private, and back it "
-                            "up.\nnext: edit the file, then run `hanse deploy apply {1}`",
+                            "up.\nnext: edit the file, give each application a key with `hanse client add {1} NAME "
+                            "--role app`, then run `hanse deploy apply {1}`",
                             file, request.directory),
                 json.end_object().take()};
 }

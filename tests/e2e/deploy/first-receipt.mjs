@@ -10,7 +10,8 @@ import { commitTransfer } from './load.mjs';
 import { Operator } from './operator.mjs';
 
 /**
- * Runs `init`, edits its file once, runs `apply` and sends a transfer.
+ * Runs `init`, edits its file once, creates an API key, runs `apply` and sends a transfer. `keyPath` ends a URL that
+ * has the key.
  * @param {import('./hosts.mjs').Hosts} hosts
  * @param {string} release
  */
@@ -23,6 +24,9 @@ export async function reachFirstReceipt(hosts, release, sudo = true) {
   writeFileSync(operator.file, readFileSync(operator.file, 'utf8')
     .replace(/^sudo = yes$/m, `sudo = ${sudo ? 'yes' : 'no'}\nssh_config = ${hosts.sshConfig}`)
     .replace(/^\[chain\]$/m, '[chain]\nfund_test_accounts = yes'));
+  const added = await start([hanse, 'client', 'add', operator.directory, 'payments', '--role', 'app', '-o', 'json']).done;
+  assert.equal(added.status, 0, added.stderr);
+  const keyPath = `/key/${JSON.parse(added.stdout).key}`;
   await operator.expect(0, 'apply');
-  return { operator, receipt: await commitTransfer(await hosts.all[0].url(8545)) };
+  return { operator, keyPath, receipt: await commitTransfer(await hosts.all[0].url(8545) + keyPath) };
 }

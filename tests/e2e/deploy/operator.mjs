@@ -3,7 +3,7 @@
 // One organisation's operator, who has a directory with a deploy.ini and runs `hanse deploy` in it. In the files that
 // the tests write, hostN is the harness's hostN and runs nodeN. With --verbose, all output of the commands is printed.
 import assert from 'node:assert/strict';
-import { copyFileSync, writeFileSync } from 'node:fs';
+import { copyFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { hanse, until } from '../harness/chain.mjs';
 import { scenario } from '../harness/runner.mjs';
@@ -34,6 +34,7 @@ export class Operator {
     const operator = new Operator(join(hosts.directory, name), name, sudo);
     const { status, stderr } = await start([hanse, 'deploy', 'init', operator.directory]).done;
     assert.equal(status, 0, stderr);
+    rmSync(join(operator.directory, 'access.ini')); // Most stages call the nodes without a credential.
     operator.set('deployment', { release: currentRelease(), ssh_config: hosts.sshConfig, sudo: sudo ? 'yes' : 'no' });
     operator.set('chain', { fund_test_accounts: 'yes' });
     for (const host of own) operator.addNode(host);

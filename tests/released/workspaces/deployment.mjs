@@ -38,6 +38,7 @@ const deployment = {
     ['first', 'second'].forEach(packRelease);
     write('host/.local/share/hanse/data/signer0/password.txt', 'herring and salt\n');
     run('deploy init bank-a');
+    rmSync('bank-a/access.ini', { force: true });
     write('bank-a/deploy.ini', kFile);
     run('deploy apply bank-a --accept outage');
     run('transfer test1 5ether --from test0');

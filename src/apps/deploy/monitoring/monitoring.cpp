@@ -86,10 +86,9 @@ void warn_of_loopback(MonitoringFiles& files) {
     if (target.is_loopback_only) (target.is_exporter ? exporters : servers).push_back(target.process);
   if (!servers.empty())
     files.warnings.push_back(fmt::format(
-        "Prometheus cannot reach {}, because metrics are served only on loopback. Set rpc.listen_host = 0.0.0.0 and "
-        "run "
-        "`hanse deploy apply`. That also exposes the client ports, so set access_policy and web3_hosts too, or block "
-        "those ports in a firewall and set rpc.remote_clients = open",
+        "Prometheus cannot reach {}, because metrics are served only on loopback. Set rpc.listen_host = 0.0.0.0, "
+        "set rpc.monitoring_clients to Prometheus's address, and run `hanse deploy apply`. That also exposes the "
+        "client ports, so set web3_hosts too",
         some_of(servers)));
   if (!exporters.empty())
     files.warnings.push_back(

@@ -5,6 +5,9 @@
 #include <filesystem>
 
 #include "admin/chain/consortium.hpp"
+#include "admin/layout/chain_files.hpp"
+#include "admin/layout/deployment_directory.hpp"
+#include "admin/layout/starter_policy.hpp"
 #include "apps/deploy/file/deployment_file.hpp"
 #include "apps/deploy/run/organisation_directory.hpp"
 #include "base/text_encoding.hpp"
@@ -74,6 +77,10 @@ Result<std::string> init_deployment(const InitRequest& request) {
         request.organisation.empty() ? admin::folder_name(request.directory) : request.organisation;
     TRY(admin::create_organisation(request.directory, name, request.sm));
   }
+  // Nodes that already exist keep their own access settings when they are taken over.
+  const std::string policy = fs::path(request.directory) / admin::kDeploymentPolicyFile;
+  if (!node::path_exists(policy) && !admin::chain_nodes(request.directory))
+    TRY(write_small_file(policy, admin::starter_policy(false), kSecretMode));
   TRY(write_small_file(file, starter_text(request), kPublicMode));
   return file;
 }

@@ -6,6 +6,7 @@
 //   --short   only the first scenario, on two hosts
 import assert from 'node:assert/strict';
 import { appendFileSync, cpSync, readFileSync, writeFileSync } from 'node:fs';
+import { callWith } from '../../harness/access.mjs';
 import { rpc, until } from '../../harness/chain.mjs';
 import { scenario } from '../../harness/runner.mjs';
 import { reachFirstReceipt } from '../first-receipt.mjs';
@@ -29,16 +30,24 @@ async function revokeDespiteRejectionAndOldCopy(operator) {
   assert.match(await backup.text(1, 'apply', '--accept=outage'), /directory is out of date[^]*--accept 'lift:node:aaaa/);
 }
 
+// The checks that are left out need a decision, or more hosts and no test accounts.
+async function checkProduction(hosts) {
+  const report = await hosts.all[0].run('runuser -u hanse -- $(ls /opt/hanse/releases/*/bin/hanse) doctor --production /var/lib/hanse/node0 || true');
+  assert.match(report, /passed: .*keys, certificates, access, tls, console, audit, monitoring, payments$/m);
+}
+
 async function deployAndCutPower(hosts, sudo) {
   assert.equal(await hosts.all[0].run('command -v python3 hanse || true'), '');
-  const { operator, receipt } = await reachFirstReceipt(hosts, currentRelease(), sudo);
-  const urls = await operator.urls();
+  const { operator, keyPath, receipt } = await reachFirstReceipt(hosts, currentRelease(), sudo);
+  const ports = await operator.urls(), urls = ports.map(url => url + keyPath);
+  assert.equal((await callWith(ports[0], {}, 'eth_blockNumber')).status, 401);
+  if (sudo) await checkProduction(hosts);
   await assertReceiptsAt(urls, [receipt]);
   for (const node of await nodesOf(hosts.all)) assert.equal(node.user, sudo ? 'hanse' : 'plain');
   if (sudo) await revokeDespiteRejectionAndOldCopy(operator);
   appendFileSync(operator.file, `\n[group audit]\n\n[ca ${operator.name}-ca]\nstage = retire\n`);
   await operator.expect(0, 'apply');
-  await commitTransfer(`${urls[0]}/groups/audit`);
+  await commitTransfer(`${ports[0]}/groups/audit${keyPath}`);
   await operator.assertIdempotent();
 
   // Nobody logs in before the receipts are checked, so the units must start by themselves.
