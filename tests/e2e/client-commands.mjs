@@ -66,7 +66,7 @@ async function checkKeys(chain, processes) {
   chain.run('client', 'revoke', chain.dir, 'payments', '--key', first.key_id);
   await expectStatus(chain, first.key, 401);
   await expectStatus(chain, second, 200);
-  const third = chain.json('client', 'rotate', chain.dir, 'payments', '--overlap', '0').key;
+  const third = chain.json('client', 'rotate', chain.dir, 'payments').key;
   await expectStatus(chain, second, 401);
   await expectStatus(chain, third, 200);
   expectOutput(0, /revoked the client payments/, 'client', 'revoke', chain.dir, 'payments');
@@ -238,6 +238,24 @@ for (const form of ['air', 'pro'])
     assert.equal((await fetch(`${chain.console(0)}/api/v1/blocks`)).status, 401);
     assert.match(chain.run('console', join(chain.dir, 'node0'), 'reconcile-tables'), /token_transfers/);
   });
+
+await accept('a key that was deleted by hand does not return with an old file', { nodes: 1, form: 'air' }, async chain => {
+  const node = join(chain.dir, 'node0'), file = policyFile(chain);
+  chain.run('client', 'init', node);
+  chain.start();
+  const empty = readFileSync(file, 'utf8');
+  for (const [name, apply] of [['reloaded', () => chain.run('client', 'reload', node)], ['restarted', () => [chain.stop(), chain.start()]]]) {
+    const { key, key_id: id } = chain.json('client', 'add', node, name, '--role', 'app'), old = readFileSync(file, 'utf8');
+    await expectStatus(chain, key, 200);
+    writeFileSync(file, empty);
+    apply();
+    writeFileSync(file, old);
+    expectOutput(1, new RegExp(`admits the revoked key:${id}`), 'client', 'reload', node);
+    sendReload(chain, 0);
+    await expectStatus(chain, key, 401);
+    writeFileSync(file, empty);
+  }
+});
 
 await accept('stopping a node warns if the policy prevents the quorum check', { nodes: 1, form: 'air' }, chain => {
   chain.run('client', 'init', chain.dir);

@@ -13,12 +13,6 @@
 namespace hanse::auth {
 namespace {
 
-Result<Policy> read_saved_policy(const std::string& path) {
-  const std::string saved = TRY(read_whole_file(path));
-  const PolicyFiles files = TRY(tars::decode<PolicyFiles>(as_bytes(saved)));
-  return parse_policy(files);
-}
-
 // The hash still shows that the secret has changed.
 void hide_wallet_secret(PolicyFiles& files, Policy& policy) {
   if (!policy.wallet) return;
@@ -42,8 +36,16 @@ void record_in_parts(AuditEvent event, std::string_view changes, AuditLog& audit
 
 }  // namespace
 
-PolicyHistory::PolicyHistory(const std::string& process_directory) : path_(process_directory + "/checkpoint.policy") {
-  if (auto policy = read_saved_policy(path_)) previous_ = std::move(*policy);
+std::string last_policy_file(const std::string& process_directory) { return process_directory + "/checkpoint.policy"; }
+
+Result<Policy> read_last_policy(const std::string& process_directory) {
+  const std::string saved = TRY(read_whole_file(last_policy_file(process_directory)));
+  const PolicyFiles files = TRY(tars::decode<PolicyFiles>(as_bytes(saved)));
+  return parse_policy(files);
+}
+
+PolicyHistory::PolicyHistory(const std::string& process_directory) : path_(last_policy_file(process_directory)) {
+  if (auto policy = read_last_policy(process_directory)) previous_ = std::move(*policy);
 }
 
 std::string PolicyHistory::record(PolicyFiles files, Policy policy, AuditLog& audit) {

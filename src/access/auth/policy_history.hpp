@@ -10,6 +10,10 @@
 
 namespace hanse::auth {
 
+std::string last_policy_file(const std::string& process_directory);
+// Returns the policy that a process last had in force, with a hash for its wallet secret. Errors: io, if it had none.
+Result<Policy> read_last_policy(const std::string& process_directory);
+
 class PolicyHistory {
  public:
   // Reads the copy that the previous run left in the process's directory.

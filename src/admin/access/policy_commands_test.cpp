@@ -194,6 +194,7 @@ TEST(ClientRevoke, RemovesOneKeyOrMarksTheClientWhereverItExists) {
   request.folder = chain.at("node1");
   const ClientReport added = add_policy_client(request, kTestNowMs).value();
   request.folder = chain.at();
+  request.overlap = "24h";
   const ClientReport rotated = rotate_client_key(request, kTestNowMs).value();
   request.key_id = "00000000";
   EXPECT_PRED_FORMAT2(IsSubstring, "no key with this ID", error_text_of(revoke_policy_client(request, kTestNowMs)));

@@ -71,7 +71,9 @@ TEST(DoctorClients, WarnsOnlyOfAClientsLastKey) {
   const TestAccessChain chain;
   chain.init();
   chain.add("payments");
-  rotate_client_key(chain.request("payments"), kTestNowMs).value();
+  ClientRequest request = chain.request("payments");
+  request.overlap = "24h";
+  rotate_client_key(request, kTestNowMs).value();
   EXPECT_EQ(client_findings(chain, "node0", kTestNowMs + 76 * kTestDayMs), "");
   EXPECT_PRED_FORMAT2(IsSubstring, "warning: API keys expire within 14 days: payments",
                       client_findings(chain, "node0", kTestNowMs + 77 * kTestDayMs));

@@ -290,8 +290,9 @@ TEST(Doctor, WarnsOfTheQuorumBeforeDataIsGivenUp) {
 }
 
 TEST(Doctor, HasARunbookForEverySubjectAndProblemKind) {
-  std::vector<std::string> subjects{"access",      "change", "clock",  "config",      "data", "disk", "genesis", "health",
-                                    "interrupted", "key",    "limits", "not_running", "peer", "port", "version"};
+  std::vector<std::string> subjects{"access", "change",      "clock",  "config",      "data",
+                                    "disk",   "genesis",     "health", "interrupted", "key",
+                                    "limits", "not_running", "peer",   "port",        "version"};
   for (const std::string_view kind : port::kProblemNames) subjects.emplace_back(kind);
   for (const std::string& subject : subjects) {
     const Finding finding{true, subject, "text", "fix"};

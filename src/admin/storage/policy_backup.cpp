@@ -4,6 +4,7 @@
 
 #include <filesystem>
 
+#include "access/auth/policy_history.hpp"
 #include "admin/layout/policy_holders.hpp"
 #include "base/config_file.hpp"
 #include "base/text_encoding.hpp"
@@ -98,6 +99,9 @@ Result<bool> restore_policy(const std::string& backup, const node::NodeConfig& c
     return false;
   }
   const auto saved = TRY(read_small_file(source));
+  // Otherwise the node would revoke each credential that the restored file lacks, as if the operator had deleted it.
+  std::error_code ignored;
+  fs::remove(auth::last_policy_file(config.folder), ignored);
   if (trusts_credentials && !config.failover.port) {
     TRY(write_private_file(path, saved));
     return true;

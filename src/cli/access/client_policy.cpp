@@ -51,8 +51,9 @@ void add_client_changes(Commands& commands, Command& client) {
       ->excludes("--days")
       ->excludes("--no-expiry")
       ->excludes("--key-file");
-  Command& rotated = add("rotate", "give a client a new API key; its older keys expire after a grace period",
-                         "hanse client rotate ./mychain payments --overlap 2h", rotate_client_key);
+  Command& rotated =
+      add("rotate", "give a client a new API key; its older keys stop working, unless you pass --overlap",
+          "hanse client rotate ./mychain payments --overlap 2h", rotate_client_key);
   rotated
       .add_option("--overlap", request->overlap,
                   "how long older keys stay valid: 0, or a duration such as 30s, 10m, 2h or 7d")

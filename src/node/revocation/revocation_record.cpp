@@ -7,6 +7,7 @@
 #include <mutex>
 
 #include "access/auth/policy/policy_file.hpp"
+#include "access/auth/policy_history.hpp"
 #include "crypto/x509/x509_revocation.hpp"
 #include "keys/pem_file.hpp"
 #include "net/tls/tls.hpp"
@@ -82,6 +83,16 @@ Result<void> repair_trust_files(const RevocationScope& scope, const Revocations&
   return {};
 }
 
+// Returns the credentials that the process last accepted and that its policy file no longer lists. A file that is about
+// to be rejected deletes nothing, because it is damaged or an old copy.
+RevocationNames deleted_credentials(const RevocationScope& scope, const Revocations& record) {
+  const auto last = auth::read_last_policy(scope.folder);
+  const auto files = auth::read_policy_files(scope.policy_file);
+  const auto next = files ? auth::parse_policy(*files) : pass(files);
+  if (!last || !next || !undone_revocations(*next, record).empty()) return {};
+  return withdrawn_credentials(*last, *next);
+}
+
 }  // namespace
 
 RevocationScope revocation_scope(const NodeConfig& config) {
@@ -145,6 +156,7 @@ Result<void> load_revocations(const RevocationScope& scope, Revocations& record,
   record.revoke(found.names());
   TRY(saved);
   if (scope.folder.empty()) return {};
+  record.revoke(deleted_credentials(scope, record));
   // A full disk must not hold up a revocation.
   if (const auto merged = merge_into_record(scope.folder, record); !merged)
     log.error("cannot record the latest revocations, so an old file could undo them: {}", merged.error().text);

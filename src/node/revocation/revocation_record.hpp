@@ -35,9 +35,10 @@ Result<bool> merge_into_record(const std::string& folder, const Revocations& add
 // Returns what the files revoke, as far as they can be read.
 Revocations revoked_by_files(const RevocationScope& scope);
 
-// Reads the record into `record`, adds what the files revoke, and saves it. Then it writes back what a CA file or a
-// crl.pem has lost, and leaves damaged ones for their port to reject. After an error the caller must not load those
-// files; `record` then still has what it had, and the additions. Errors: io, bad_certificate.
+// Reads the record into `record`, adds what the files revoke and the credentials that were deleted from the policy, and
+// saves it. Then it writes back what a CA file or a crl.pem has lost, and leaves damaged ones for their port to reject.
+// After an error the caller must not load those files; `record` then still has what it had, and the additions. Errors:
+// io, bad_certificate.
 Result<void> load_revocations(const RevocationScope& scope, Revocations& record, const Log& log);
 
 // Calls check_keeps_revocations() for a file. It leaves it to the caller to report other errors in the policy.

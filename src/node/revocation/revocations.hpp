@@ -5,8 +5,8 @@
 // Certificates are revoked by their CA's signed lists, which cannot be lifted. Everything else has a name:
 //
 //   client:NAME                       `revoked = yes` in the access policy
-//   key:ID  certificate:ISSUER/NAME   a credential of such a client, or one that a command has removed from the policy
-//   key:ID until TIME                 a key whose life a command has shortened
+//   key:ID  certificate:ISSUER/NAME   a credential of such a client, or one that was removed from the policy
+//   key:ID until TIME                 a key whose life was shortened
 //   token:ISSUER/ID  account:0x...    an entry of `denied` in the access policy
 //   node:ID                           an entry of [p2p] deny
 //   ca:NAME/FINGERPRINT               a CA that a command has distrusted

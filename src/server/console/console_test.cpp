@@ -232,6 +232,17 @@ TEST(Notification, RequiresTlsForALoginAndKeepsTextOutOfTheHeaders) {
   EXPECT_FALSE(check_receiver({"mail", "smtp://host", "a@b", "c@d> NOTIFY"}));
 }
 
+TEST(Notification, RequiresTlsOfEveryRelayOnAnotherMachine) {
+  const Alert alert{{.kind = "rule", .text = "text"}, 0, true};
+  const auto requires_tls = [&](const char* url) {
+    return notification({"mail", url, "a@b", "c@d"}, "node", {&alert, 1}, 0).mail.value().requires_tls;
+  };
+  for (const char* url : {"smtp://relay.example", "smtp://192.0.2.1:25", "smtp://localhost.example", "smtps://[::1]"})
+    EXPECT_TRUE(requires_tls(url)) << url;
+  for (const char* url : {"smtp://localhost", "smtp://127.0.0.1:25", "smtp://[::1]:25/"})
+    EXPECT_FALSE(requires_tls(url)) << url;
+}
+
 TEST(Notification, FitsIntoAMessageOfWeCom) {
   std::string long_text;
   for (int i = 0; i < 1000; ++i) long_text += "链";

@@ -69,5 +69,6 @@ export async function services(secured) {
     copyFileSync(secured.path('rotated.key'), secured.path('service.key'));
     await follow('rotated');
   }));
+  await secured.succeeds(['revocation', 'lift', join(secured.chain.dir, 'node0'), `key:${secured.issued.app.entry.slice(7, 15)}`]);
   await secured.replaceAppKey('app');
 }

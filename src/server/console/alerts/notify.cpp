@@ -11,6 +11,7 @@
 #include "base/text_encoding.hpp"
 #include "crypto/tokens.hpp"
 #include "keys/encryption/gcm.hpp"
+#include "net/client/server_url.hpp"
 
 namespace hanse::console {
 namespace {
@@ -75,11 +76,12 @@ Json feishu_body(const std::string& text, const std::string& secret, TimeMs now_
   return body;
 }
 
-// A password is never sent without verified TLS. Mail that would also go out in plain text uses STARTTLS with any
-// certificate: an attacker who can present a false one can remove the offer of STARTTLS just as well.
+// Only a relay on this machine may be used without verified TLS, and only without a password.
 bool mail_requires_tls(const Receiver& receiver) {
-  return !receiver.url.starts_with("smtp://") || receiver.url.contains('@') || !receiver.login.empty() ||
-         !receiver.ca_file.empty();
+  constexpr std::string_view kPlainScheme = "smtp://";
+  if (!receiver.url.starts_with(kPlainScheme) || receiver.url.contains('@')) return true;
+  const auto relay = net::parse_url(receiver.url.substr(kPlainScheme.size()));
+  return !relay || !net::is_loopback_host(relay->host) || !receiver.login.empty() || !receiver.ca_file.empty();
 }
 
 // Slack reads < and & as its markup.
