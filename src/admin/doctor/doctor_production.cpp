@@ -7,6 +7,7 @@
 #include <set>
 
 #include "admin/governance/governance.hpp"
+#include "admin/governance/proposal_changes.hpp"
 #include "admin/layout/chain_files.hpp"
 #include "admin/layout/development_mark.hpp"
 #include "admin/layout/policy_holders.hpp"
@@ -23,7 +24,6 @@
 #include "node/stores/recovery/backup_series.hpp"
 #include "os/files.hpp"
 #include "protocol/genesis.hpp"
-#include "protocol/payment_id.hpp"
 
 namespace hanse::admin {
 namespace {
@@ -208,12 +208,35 @@ Result<void> check_console_role(const Installation& site, Shortfalls& out) {
   return {};
 }
 
-Result<void> check_payment_ids(const Installation& site, Shortfalls& out) {
+// A vote can change what the genesis says, so a group that falls short there needs a running node.
+Result<std::string> ask_current_setting(const Installation& site, const std::string& group, const std::string& key) {
+  const auto connection = TRY(client::connect_native(TRY(url_of_running_node(*site.node)), group));
+  return client::ask_setting(*connection, key);
+}
+
+Result<void> check_features(const Installation& site, Shortfalls& out) {
+  const std::vector<std::string> keys = protection_keys();
   for (const node::GroupFolder& group : kept_groups(*site.node)) {
-    if (has_payment_ids(TRY(Genesis::load(group.genesis_file)).config.features)) continue;
-    const auto connection = TRY(client::connect_native(TRY(url_of_running_node(*site.node)), group.id));
-    if (TRY(client::ask_setting(*connection, kPaymentIdsKey)) != "1")
-      out.push_back(group.id + ": the ledger does not record payment IDs, so a lost or restored outbox can pay twice");
+    const Features founded = TRY(Genesis::load(group.genesis_file)).config.features;
+    for (const NamedFeature& one : kFeatures) {
+      const std::string key = fmt::format("feature_{}", one.name);
+      if (founded.has(one.feature) || std::ranges::count(keys, key) == 0) continue;
+      if (TRY(ask_current_setting(site, group.id, key)) != "1")
+        out.push_back(fmt::format("{}: the group lacks {}", group.id, key));
+    }
+  }
+  return {};
+}
+
+Result<void> check_chain_id(const Installation& site, Shortfalls& out) {
+  const std::uint64_t shared_id = GroupConfig().web3_chain_id;
+  for (const node::GroupFolder& group : kept_groups(*site.node)) {
+    const GroupConfig founded = TRY(Genesis::load(group.genesis_file)).config;
+    if (founded.suite == Suite::sm || founded.web3_chain_id != shared_id) continue;
+    const std::string current = TRY(ask_current_setting(site, group.id, "web3_chain_id"));
+    if (current.empty() || current == std::to_string(shared_id))
+      out.push_back(fmt::format("{}: test chains also have the Ethereum chain ID {}, so their transactions run here",
+                                group.id, shared_id));
   }
   return {};
 }
@@ -267,7 +290,8 @@ constexpr ProductionCheck kProductionChecks[] = {
     {"audit", check_audit, "run `hanse client init`, and leave [audit] when_failing at reject"},
     {"monitoring", check_monitoring, "set [rpc] console_port", false},
     {"backups", check_backups, "set [backup] directory, and let the node finish a backup"},
-    {"payments", check_payment_ids, "run `hanse proposal new DIR setting feature_payment_ids 1`"},
+    {"features", check_features, "run `hanse proposal protect DIR`"},
+    {"chain-id", check_chain_id, "run `hanse proposal new DIR setting web3_chain_id NUMBER`, and update the clients"},
 };
 
 Result<Installation> load_installation(const std::string& folder, TimeMs now_ms) {

@@ -100,12 +100,22 @@ TEST(DoctorProduction, NeedsASecondCaAndLastingCertificates) {
 
 TEST(DoctorProduction, AGroupFoundedWithoutPaymentIdsMustShowThatItHasThem) {
   const TestAccessChain chain;
-  EXPECT_EQ(production_verdict(chain.at("node0"), "payments"), "passed");
+  EXPECT_EQ(production_verdict(chain.at("node0"), "features"), "passed");
   const std::string file = chain.at("node0/groups/group0/genesis");
   Genesis genesis = Genesis::load(file).value();
   genesis.config.features.bits &= ~(std::uint64_t{1} << std::to_underlying(Feature::payment_ids));
   ASSERT_TRUE(write_small_file(file, genesis.to_text(), kPublicMode));
-  EXPECT_PRED_FORMAT2(IsSubstring, "cannot check", production_verdict(chain.at("node0"), "payments"));
+  EXPECT_PRED_FORMAT2(IsSubstring, "cannot check", production_verdict(chain.at("node0"), "features"));
+}
+
+TEST(DoctorProduction, AGroupFoundedWithTheTestChainIdMustShowThatItHasAnother) {
+  const TestAccessChain chain;
+  EXPECT_EQ(production_verdict(chain.at("node0"), "chain-id"), "passed");
+  const std::string file = chain.at("node0/groups/group0/genesis");
+  Genesis genesis = Genesis::load(file).value();
+  genesis.config.web3_chain_id = 20'200;
+  ASSERT_TRUE(write_small_file(file, genesis.to_text(), kPublicMode));
+  EXPECT_PRED_FORMAT2(IsSubstring, "cannot check", production_verdict(chain.at("node0"), "chain-id"));
 }
 
 TEST(DoctorProduction, EncryptionMustCoverThePrivateKeys) {

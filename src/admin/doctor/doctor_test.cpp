@@ -190,7 +190,7 @@ TEST(Doctor, AGenesisThatCannotBeReadOrIsOfAnotherGroupOrDiffers) {
   const auto examined = examine_folder(chain.dir());
   ASSERT_TRUE(examined);
   EXPECT_TRUE(has(all((*examined)[1].findings), "differs from"));
-  write(chain.group() + "/genesis", text.substr(0, text.size() / 2));
+  write(chain.group() + "/genesis", text.substr(0, text.find("node.0") + 20));
   EXPECT_TRUE(has(seen(look_at_keys, chain.node), "error genesis: "));
 }
 

@@ -31,6 +31,7 @@ struct Liquid : testing::TestWithParam<Suite>, LiquidChain {
   void SetUp() override {
     config.suite = GetParam();
     config.features.set(Feature::governance);
+    config.features.bits &= ~(1ULL << std::to_underlying(Feature::explicit_grants));  // as in FISCO BCOS
     config.tx_gas_limit = 10'000'000;
     const auto compiled = compile_probe(config.suite);
     if (!compiled) GTEST_SKIP() << "wat2wasm is not installed";
@@ -224,7 +225,7 @@ TEST_P(Liquid, DoesNotFollowALinkToABuiltInContractOrWithoutACreator) {
 }
 
 TEST_P(Liquid, JoinsAShardByPath) {
-  config.features = Features::newest();  // without a committee
+  config.features.bits &= ~(1ULL << std::to_underlying(Feature::governance));
   output("/sys/sharding", scale_call("linkShard(string,string)", {"orders", "/probe"}));
   EXPECT_TRUE(as_text(output("/sys/sharding", scale_call("getContractShard(string)", {"/probe"}))).ends_with("orders"));
 }

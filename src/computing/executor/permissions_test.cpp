@@ -60,7 +60,11 @@ Bytes relay(vm::Op how) {
 }
 
 struct Governed : Chain {
-  Governed() { config.features.set(Feature::governance); }
+  // Deployers administer their contracts, which saves a vote for each of them.
+  Governed() {
+    config.features.set(Feature::governance);
+    config.features.bits &= ~(1ULL << std::to_underlying(Feature::explicit_grants));
+  }
 
   Transaction auth(const Address& from, std::string_view signature, std::initializer_list<abi::Value> arguments) {
     Bytes input = to_bytes(BytesView(hash_of(config.suite, as_bytes(signature))).first(4));

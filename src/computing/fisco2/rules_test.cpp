@@ -213,6 +213,8 @@ TEST_P(Fisco2Rules, ToolsHaveTheAddressesAndResultsOf2x) {
   EXPECT_EQ(output(built_in(0x5006), "sm3(bytes)", {"abc"}), to_bytes(sm3(as_bytes("abc"))));
   EXPECT_EQ(output(built_in(0x5006), "keccak256Hash(bytes)", {"abc"}), to_bytes(keccak256(as_bytes("abc"))));
   EXPECT_EQ(output(built_in(0x5004), "groupSigVerify(string,string,string,string)", {"a", "b", "c", "d"}), Bytes(32));
+  EXPECT_TRUE(refusal(built_in(0x5005), "ringSigVerify(string,string,string)", {"a", "b", "c"}).contains("disabled"));
+  config.features.bits &= ~(1ULL << std::to_underlying(Feature::no_ring_signatures));
   EXPECT_EQ(output(built_in(0x5005), "ringSigVerify(string,string,string)", {"a", "b", "c"}), Bytes(32));
   EXPECT_EQ(
       code(built_in(0x1006), "registerParallelFunctionInternal(address,string,uint256)", {U256(1), "f()", U256(1)}), 0);
