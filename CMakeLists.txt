@@ -1,24 +1,26 @@
 # SPDX-License-Identifier: Apache-2.0
 # Copyright the Hanse authors
-cmake_minimum_required(VERSION 3.25)
+cmake_minimum_required(VERSION 4.4)
 project(hanse VERSION 0.5.0 LANGUAGES CXX C)
 set(prerelease -dev)   # Empty in a release.
 
 set(CMAKE_CXX_STANDARD 23)
 set(CMAKE_CXX_STANDARD_REQUIRED ON)
 set(CMAKE_CXX_EXTENSIONS OFF)
+set(CMAKE_CXX_SCAN_FOR_MODULES OFF)   # No source is a C++ module.
 set(CMAKE_EXPORT_COMPILE_COMMANDS ON)
 add_compile_options(-Wall -Wextra -Wno-missing-field-initializers -Werror=return-type -Werror=unused-result)
 if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU")
-  add_compile_options(-Wno-array-bounds -Wno-stringop-overflow)   # gcc 12 sees them in inlined std::vector inserts
+  add_compile_options(-Wno-array-bounds -Wno-stringop-overflow)   # gcc sees them in inlined std::vector inserts
   add_compile_options(-Wno-subobject-linkage)   # it mistakes the sources of a unity build for headers
   add_compile_options($<$<COMPILE_LANGUAGE:CXX>:-fpch-preprocess>)   # ccache asks for it where headers are precompiled
 else()
   add_compile_options(-ffp-contract=off)   # As with GCC in ISO mode, a * b + c rounds twice.
-  add_link_options(-fuse-ld=lld)
+  set(CMAKE_LINKER_TYPE LLD)
 endif()
+include(cmake/standard_library.cmake)
 # Warnings are errors in the configuration that CI builds.
-if(CMAKE_BUILD_TYPE STREQUAL "Release" AND "${CMAKE_CXX_COMPILER_ID} ${CMAKE_CXX_COMPILER_VERSION}" MATCHES "^Clang 19")
+if(CMAKE_BUILD_TYPE STREQUAL "Release" AND "${CMAKE_CXX_COMPILER_ID} ${CMAKE_CXX_COMPILER_VERSION}" MATCHES "^Clang 22")
   add_compile_options(-Werror)
 endif()
 if(NOT CMAKE_SYSTEM_PROCESSOR STREQUAL "x86_64")

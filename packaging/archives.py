@@ -82,7 +82,7 @@ def packages_of_libraries(machine: staging.Machine) -> str:
         program.parent.mkdir(parents=True)
         pathlib.Path(source, "debian/hanse/DEBIAN").mkdir()
         program.symlink_to(staging.PROGRAM)
-        answer = staging.output_of("dpkg-shlibdeps", "-O", f"-e{program}", cwd=source)
+        answer = staging.output_of("dpkg-shlibdeps", "-O", f"-l{staging.DEBIAN_LIBRARIES}", f"-e{program}", cwd=source)
     return answer.strip().split("shlibs:Depends=")[1]
 
 

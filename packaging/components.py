@@ -90,6 +90,13 @@ def rust_crates(machine: staging.Machine) -> Iterator[Component]:
         yield component("generic", "rust-std", version, "MIT OR Apache-2.0", "static")
 
 
+def cpp_runtime(machine: staging.Machine) -> Iterator[Component]:
+    """A cross build loads Debian's copy instead (cmake/standard_library.cmake)."""
+    if machine == staging.THIS:
+        version = staging.output_of("g++", "-dumpfullversion").strip()
+        yield component("generic", "libstdc++", version, "GPL-3.0-or-later WITH GCC-exception-3.1", "static")
+
+
 def console_packages() -> Iterator[Component]:
     """web/vite.config.mjs lists each package that has code in the console's pages."""
     listing = (staging.PROGRAM.parent / "page-licences.txt").read_text()
@@ -118,4 +125,4 @@ def manual_assets() -> Iterator[Component]:
 
 @functools.cache
 def in_every_package(machine: staging.Machine) -> list[Component]:
-    return [*rust_crates(machine), *console_packages(), *contract_tools(), *manual_assets()]
+    return [*rust_crates(machine), *cpp_runtime(machine), *console_packages(), *contract_tools(), *manual_assets()]

@@ -40,7 +40,10 @@ class Machine(NamedTuple):
     emulator: tuple[str | pathlib.Path, ...] = ()   # the command that runs a program, if this machine cannot
 
 
-THIS = Machine(platform.machine(), PROGRAM, ("env", f"LD_PRELOAD={LIBCURL}", "ldd"), pathlib.Path("/"))
+# The machine may prefer the runtime libraries of its own GCC, but the packages use Debian's.
+DEBIAN_LIBRARIES = f"/usr/lib/{platform.machine()}-linux-gnu"
+THIS = Machine(platform.machine(), PROGRAM,
+               ("env", f"LD_PRELOAD={LIBCURL}", f"LD_LIBRARY_PATH={DEBIAN_LIBRARIES}", "ldd"), pathlib.Path("/"))
 
 
 def output_of(*command: str | pathlib.Path, cwd: str | pathlib.Path | None = None,

@@ -3,7 +3,7 @@
 //! The algorithms of Compute.sol, with the same results. They use no host function, and so need no SDK.
 
 #[link(wasm_import_module = "vm_hooks")]
-extern "C" {
+unsafe extern "C" {
     fn read_args(destination: *mut u8);
     fn write_result(data: *const u8, size: usize);
 }
@@ -91,7 +91,7 @@ fn sort(count: u32) -> u32 {
 }
 
 /// Implements `run(uint8 algorithm, uint32 count) returns (uint32)`.
-#[no_mangle]
+#[unsafe(no_mangle)]
 extern "C" fn user_entrypoint(size: usize) -> u32 {
     let mut input = vec![0; size];
     // SAFETY: the host writes exactly `size` bytes.

@@ -50,7 +50,7 @@ fn verify<T: Pod + VerifyZkProof>(data: &[u8]) -> Option<()> {
 
 /// # Safety
 /// `data` points to `size` bytes.
-#[no_mangle]
+#[unsafe(no_mangle)]
 pub unsafe extern "C" fn bridge_zk_verify(kind: i32, data: *const u8, size: usize) -> i32 {
     let data = list(data, size);
     guarded(|| match kind {
@@ -63,12 +63,12 @@ pub unsafe extern "C" fn bridge_zk_verify(kind: i32, data: *const u8, size: usiz
     })
 }
 
-#[no_mangle]
+#[unsafe(no_mangle)]
 pub extern "C" fn bridge_zk_public_key(secret: &Word, key: &mut Word) -> i32 {
     guarded(|| copy_exactly(&keypair(secret)?.pubkey().to_bytes(), key))
 }
 
-#[no_mangle]
+#[unsafe(no_mangle)]
 pub extern "C" fn bridge_zk_prove_zero(secret: &Word, ciphertext: &[u8; 64], proof: &mut [u8; 96]) -> i32 {
     guarded(|| {
         let ciphertext = ElGamalCiphertext::from_bytes(ciphertext)?;
@@ -79,7 +79,7 @@ pub extern "C" fn bridge_zk_prove_zero(secret: &Word, ciphertext: &[u8; 64], pro
 
 /// # Safety
 /// `keys` points to `key_count` points, and `data` to `size` bytes.
-#[no_mangle]
+#[unsafe(no_mangle)]
 pub unsafe extern "C" fn bridge_zk_prove_validity(
     keys: *const Word,
     key_count: usize,
@@ -111,7 +111,7 @@ pub unsafe extern "C" fn bridge_zk_prove_validity(
 
 /// # Safety
 /// `values` and `blindings` point to `count` elements each, and `proof` to `size` bytes.
-#[no_mangle]
+#[unsafe(no_mangle)]
 pub unsafe extern "C" fn bridge_zk_prove_range(
     values: *const u64,
     blindings: *const Word,
@@ -140,7 +140,7 @@ pub unsafe extern "C" fn bridge_zk_prove_range(
 
 /// # Safety
 /// `points` points to `count` points.
-#[no_mangle]
+#[unsafe(no_mangle)]
 pub unsafe extern "C" fn bridge_ristretto_sum(points: *const Word, count: usize, sum: &mut Word) -> i32 {
     let points = list(points, count);
     guarded(|| copy_exactly(points.iter().map(point).sum::<Option<RistrettoPoint>>()?.compress().as_bytes(), sum))
@@ -148,7 +148,7 @@ pub unsafe extern "C" fn bridge_ristretto_sum(points: *const Word, count: usize,
 
 /// # Safety
 /// `terms` points to `count` terms.
-#[no_mangle]
+#[unsafe(no_mangle)]
 pub unsafe extern "C" fn bridge_ristretto_combine(
     terms: *const [Word; 2],
     count: usize,
@@ -173,7 +173,7 @@ pub unsafe extern "C" fn bridge_ristretto_combine(
 
 /// # Safety
 /// `doubles` points to `count` writable points.
-#[no_mangle]
+#[unsafe(no_mangle)]
 pub unsafe extern "C" fn bridge_ristretto_walk(start: &mut Word, step: &Word, count: usize, doubles: *mut Word) -> i32 {
     let doubles = from_raw_parts_mut(doubles, count);
     guarded(|| {

@@ -157,7 +157,7 @@ fn text_of<'js>(ctx: &Ctx<'js>, thrown: Value<'js>) -> String {
 ///
 /// # Safety
 /// The texts are valid for their sizes; `host` outlives the script.
-#[no_mangle]
+#[unsafe(no_mangle)]
 pub unsafe extern "C" fn bridge_script_new(
     memory_max: usize,
     objects: *const u8,
@@ -175,7 +175,7 @@ pub unsafe extern "C" fn bridge_script_new(
 
 /// # Safety
 /// `script` came from `bridge_script_new`; `event` is valid for `size` bytes.
-#[no_mangle]
+#[unsafe(no_mangle)]
 pub unsafe extern "C" fn bridge_script_call(
     script: &mut Script,
     event: *const u8,
@@ -199,7 +199,7 @@ pub unsafe extern "C" fn bridge_script_call(
 
 /// # Safety
 /// `script` came from `bridge_script_new` and is not used again.
-#[no_mangle]
+#[unsafe(no_mangle)]
 pub unsafe extern "C" fn bridge_script_free(script: *mut Script) {
     if !script.is_null() {
         drop(Box::from_raw(script))

@@ -11,7 +11,7 @@ unsafe fn text<'a>(data: *const u8, size: usize) -> Cow<'a, str> {
 
 /// # Safety
 /// The indices are in range, and `size` is writable.
-#[no_mangle]
+#[unsafe(no_mangle)]
 pub unsafe extern "C" fn bridge_bip39_word(language: usize, index: usize, size: *mut usize) -> *const u8 {
     let word = Language::ALL[language].word_list()[index];
     *size = word.len();
@@ -20,7 +20,7 @@ pub unsafe extern "C" fn bridge_bip39_word(language: usize, index: usize, size: 
 
 /// # Safety
 /// `entropy` points to `size` bytes, and `indices` to 24 elements.
-#[no_mangle]
+#[unsafe(no_mangle)]
 pub unsafe extern "C" fn bridge_bip39_encode(entropy: *const u8, size: usize, indices: *mut u16) -> usize {
     let Ok(mnemonic) = Mnemonic::from_entropy(from_raw_parts(entropy, size)) else { return 0 };
     for (at, index) in mnemonic.word_indices().enumerate() {
@@ -31,7 +31,7 @@ pub unsafe extern "C" fn bridge_bip39_encode(entropy: *const u8, size: usize, in
 
 /// # Safety
 /// `data` points to `size` bytes, and `out` to `capacity` bytes.
-#[no_mangle]
+#[unsafe(no_mangle)]
 pub unsafe extern "C" fn bridge_bip39_normalize(data: *const u8, size: usize, out: *mut u8, capacity: usize) -> usize {
     let mut normalized = text(data, size);
     Mnemonic::normalize_utf8_cow(&mut normalized);
@@ -43,7 +43,7 @@ pub unsafe extern "C" fn bridge_bip39_normalize(data: *const u8, size: usize, ou
 
 /// # Safety
 /// `language` is in range, each text has the given size, and `seed` points to 64 bytes.
-#[no_mangle]
+#[unsafe(no_mangle)]
 pub unsafe extern "C" fn bridge_bip39_seed(
     language: usize,
     words: *const u8,

@@ -206,7 +206,7 @@ pub struct Replay {
     output: Bytes,
 }
 
-#[no_mangle]
+#[unsafe(no_mangle)]
 pub extern "C" fn bridge_replay_new(rules: &Rules, table: &'static Callbacks, host: *mut c_void) -> *mut Replay {
     let Some(spec) = SpecId::try_from_u8(rules.spec) else { return core::ptr::null_mut() };
     crate::vm::init_keccak_cache();
@@ -232,7 +232,7 @@ pub extern "C" fn bridge_replay_new(rules: &Rules, table: &'static Callbacks, ho
 
 /// # Safety
 /// `replay` came from `bridge_replay_new` and is not used again.
-#[no_mangle]
+#[unsafe(no_mangle)]
 pub unsafe extern "C" fn bridge_replay_free(replay: *mut Replay) {
     drop(Box::from_raw(replay));
 }
@@ -292,7 +292,7 @@ fn run(evm: &mut MainnetEvm<Ctx>, block: &Block, tx: TxEnv, mode: u8) -> Result<
 
 /// # Safety
 /// The pointers of `tx` are valid for their counts.
-#[no_mangle]
+#[unsafe(no_mangle)]
 pub unsafe extern "C" fn bridge_replay_run(replay: &mut Replay, block: &Block, tx: &Tx, outcome: &mut Outcome) -> i32 {
     let ran = catch_unwind(AssertUnwindSafe(|| run(&mut replay.evm, block, tx_env(tx), tx.mode)));
     let (status, gas_used, output) = match ran.unwrap_or_else(|_| Err("the interpreter panicked".into())) {

@@ -32,7 +32,7 @@ unsafe fn put_key(point: &PublicKey, key: *mut u8) -> i32 {
 
 /// # Safety
 /// Each pointer names as many bytes as `hanse_bridge.h` says; so below.
-#[no_mangle]
+#[unsafe(no_mangle)]
 pub unsafe extern "C" fn bridge_secp256k1_blind(seed: *const u8) -> i32 {
     let mut blinded = 0;
     SIGNING.get_or_init(|| {
@@ -43,7 +43,7 @@ pub unsafe extern "C" fn bridge_secp256k1_blind(seed: *const u8) -> i32 {
     blinded
 }
 
-#[no_mangle]
+#[unsafe(no_mangle)]
 pub unsafe extern "C" fn bridge_secp256k1_public_key(secret: *const u8, key: *mut u8) -> i32 {
     let mut point = PublicKey::new();
     if secp256k1_ec_pubkey_create(signing(), &mut point, secret) != 1 {
@@ -52,14 +52,14 @@ pub unsafe extern "C" fn bridge_secp256k1_public_key(secret: *const u8, key: *mu
     put_key(&point, key)
 }
 
-#[no_mangle]
+#[unsafe(no_mangle)]
 pub unsafe extern "C" fn bridge_secp256k1_is_key(key: *const u8) -> i32 {
     let (mut encoded, mut point) = ([4u8; 65], PublicKey::new());
     encoded[1..].as_mut_ptr().copy_from_nonoverlapping(key, 64);
     secp256k1_ec_pubkey_parse(public(), &mut point, encoded.as_ptr(), 65)
 }
 
-#[no_mangle]
+#[unsafe(no_mangle)]
 pub unsafe extern "C" fn bridge_secp256k1_sign(
     secret: *const u8, digest: *const u8, entropy: *const u8, signature: *mut u8, recovery_id: &mut i32,
 ) -> i32 {
@@ -70,7 +70,7 @@ pub unsafe extern "C" fn bridge_secp256k1_sign(
     secp256k1_ecdsa_recoverable_signature_serialize_compact(public(), signature, recovery_id, &made)
 }
 
-#[no_mangle]
+#[unsafe(no_mangle)]
 pub unsafe extern "C" fn bridge_secp256k1_recover(
     digest: *const u8, signature: *const u8, recovery_id: i32, key: *mut u8,
 ) -> i32 {

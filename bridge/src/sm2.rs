@@ -25,7 +25,7 @@ fn with_key<T>(secret: &[u8; 32], act: impl FnOnce(&SigningKey) -> Option<T>) ->
 
 /// # Safety
 /// Each pointer names as many bytes as `hanse_bridge.h` says; so below.
-#[no_mangle]
+#[unsafe(no_mangle)]
 pub unsafe extern "C" fn bridge_sm2_public_key(secret: *const u8, key: *mut u8) -> i32 {
     let made = with_key(&*secret.cast(), |signer| Some(signer.verifying_key().as_affine().to_sec1_point(false)));
     made.map_or(0, |point| {
@@ -34,7 +34,7 @@ pub unsafe extern "C" fn bridge_sm2_public_key(secret: *const u8, key: *mut u8) 
     })
 }
 
-#[no_mangle]
+#[unsafe(no_mangle)]
 pub unsafe extern "C" fn bridge_sm2_sign(secret: *const u8, digest: *const u8, signature: *mut u8) -> i32 {
     let digest: &[u8; 32] = &*digest.cast();
     with_key(&*secret.cast(), |signer| signer.sign_prehash(digest).ok()).map_or(0, |made| {

@@ -79,7 +79,7 @@ fn vm_for(config: &Config, spec: SpecId, at: HostRef) -> Box<Vm> {
     Box::new(Vm::new(Evm::new(ctx, instructions, precompiles), at, config))
 }
 
-#[no_mangle]
+#[unsafe(no_mangle)]
 pub extern "C" fn bridge_vm_new(config: &Config, table: &'static HostTable, host: *mut c_void) -> *mut Vm {
     let supported = SpecId::try_from_u8(config.spec).filter(|spec| spec.is_enabled_in(SpecId::SHANGHAI));
     let Some(spec) = supported else { return core::ptr::null_mut() };
@@ -100,7 +100,7 @@ pub extern "C" fn bridge_vm_new(config: &Config, table: &'static HostTable, host
 
 /// # Safety
 /// `vm` came from `bridge_vm_new` and is not used again.
-#[no_mangle]
+#[unsafe(no_mangle)]
 pub unsafe extern "C" fn bridge_vm_free(vm: *mut Vm) {
     let mut vm = Box::from_raw(vm);
     if vm.brief {
@@ -190,7 +190,7 @@ unsafe fn tx_env(tx: &Tx) -> TxEnv {
 
 /// # Safety
 /// The pointers of `tx` are valid for their counts.
-#[no_mangle]
+#[unsafe(no_mangle)]
 pub unsafe extern "C" fn bridge_transact(vm: &mut Vm, tx: &Tx) -> i32 {
     vm.reset();
     vm.created = tx.created.as_ref().copied();
@@ -207,7 +207,7 @@ pub unsafe extern "C" fn bridge_transact(vm: &mut Vm, tx: &Tx) -> i32 {
 
 /// # Safety
 /// `call.input` is valid for its size.
-#[no_mangle]
+#[unsafe(no_mangle)]
 pub unsafe extern "C" fn bridge_call(vm: &mut Vm, call: &Call) -> i32 {
     vm.reset();
     vm.created = None;
@@ -216,7 +216,7 @@ pub unsafe extern "C" fn bridge_call(vm: &mut Vm, call: &Call) -> i32 {
 }
 
 /// What the last entry that finished or faulted came to. The bytes belong to the vm and live until its next entry.
-#[no_mangle]
+#[unsafe(no_mangle)]
 pub extern "C" fn bridge_outcome(vm: &mut Vm, outcome: &mut Outcome) {
     *outcome = Outcome {
         ending: 0,
@@ -250,7 +250,7 @@ pub extern "C" fn bridge_outcome(vm: &mut Vm, outcome: &mut Outcome) {
 
 /// # Safety
 /// `code` is valid for `size` bytes.
-#[no_mangle]
+#[unsafe(no_mangle)]
 pub unsafe extern "C" fn bridge_code_new(code: *const u8, size: usize) -> *const Bytecode {
     let bytes = Bytes::copy_from_slice(slice(code, size));
     if let Some(code) = crate::wasm::unanalysed_bytecode(&bytes) {
@@ -263,7 +263,7 @@ pub unsafe extern "C" fn bridge_code_new(code: *const u8, size: usize) -> *const
 
 /// # Safety
 /// `code` came from `bridge_code_new` or `set_code` and is not used again.
-#[no_mangle]
+#[unsafe(no_mangle)]
 pub unsafe extern "C" fn bridge_code_free(code: *mut Bytecode) {
     if !code.is_null() {
         drop(Box::from_raw(code))

@@ -34,7 +34,7 @@ fn random_value(key: &[u8; 32], input: &[u8], proof: &[u8; 96]) -> Option<[u8; 3
 
 /// # Safety
 /// Each pointer names as many bytes as `hanse_bridge.h` says.
-#[no_mangle]
+#[unsafe(no_mangle)]
 pub unsafe extern "C" fn bridge_vrf_verify(key: *const u8, input: *const u8, size: usize, proof: *const u8, value: *mut u8) -> i32 {
     let input = if size == 0 { &[][..] } else { std::slice::from_raw_parts(input, size) };
     match random_value(&*key.cast(), input, &*proof.cast()) {

@@ -16,7 +16,7 @@ pub struct Summary {
 
 /// # Safety
 /// `module` is valid for `size` bytes.
-#[no_mangle]
+#[unsafe(no_mangle)]
 pub unsafe extern "C" fn bridge_wasm_check(module: *const u8, size: usize, summary: &mut Summary) {
     let bytes = slice(module, size);
     let load_gas = hanse_wasm::load_gas(bytes);
@@ -36,12 +36,12 @@ pub unsafe extern "C" fn bridge_wasm_check(module: *const u8, size: usize, summa
     }
 }
 
-#[no_mangle]
+#[unsafe(no_mangle)]
 pub extern "C" fn bridge_wasm_set_cache_limit(bytes: usize) {
     hanse_wasm::set_cache_limit(bytes);
 }
 
-#[no_mangle]
+#[unsafe(no_mangle)]
 pub extern "C" fn bridge_wasm_cache_bytes() -> usize {
     hanse_wasm::cache_bytes()
 }

@@ -94,7 +94,7 @@ pub fn free<T>(handle: Option<Box<T>>) {
     let _ = catch_unwind(AssertUnwindSafe(|| drop(handle)));
 }
 
-#[no_mangle]
+#[unsafe(no_mangle)]
 extern "C" fn tables_error() -> Text {
     MESSAGE.with_borrow(|message| Text::new(message.as_bytes()))
 }

@@ -10,7 +10,7 @@ struct Decoder {
     output: String,
 }
 
-#[no_mangle]
+#[unsafe(no_mangle)]
 unsafe extern "C" fn tables_decoder_create(label: Text, decoder: *mut Box<Decoder>) -> c_int {
     guard(|| {
         let Some(encoding) = Encoding::for_label(label.bytes()) else {
@@ -21,7 +21,7 @@ unsafe extern "C" fn tables_decoder_create(label: Text, decoder: *mut Box<Decode
     })
 }
 
-#[no_mangle]
+#[unsafe(no_mangle)]
 unsafe extern "C" fn tables_decoder_decode(
     decoder: &mut Decoder,
     input: Text,
@@ -41,7 +41,7 @@ unsafe extern "C" fn tables_decoder_decode(
     })
 }
 
-#[no_mangle]
+#[unsafe(no_mangle)]
 extern "C" fn tables_decoder_free(decoder: Option<Box<Decoder>>) {
     free(decoder);
 }

@@ -68,7 +68,7 @@ fn read_column(column: ColumnReader) -> Result<Buffers> {
     }
 }
 
-#[no_mangle]
+#[unsafe(no_mangle)]
 unsafe extern "C" fn tables_parquet_open(path: Text, reader: *mut Box<Reader>, layout: &mut Layout) -> c_int {
     guard(|| {
         let file = SerializedFileReader::new(File::open(path.path())?)?;
@@ -91,7 +91,7 @@ unsafe extern "C" fn tables_parquet_open(path: Text, reader: *mut Box<Reader>, l
     })
 }
 
-#[no_mangle]
+#[unsafe(no_mangle)]
 extern "C" fn tables_parquet_read(reader: &mut Reader, row_group: usize, column: usize, values: &mut Values) -> c_int {
     guard(|| {
         if row_group >= reader.file.num_row_groups() || column >= reader.columns.len() {
@@ -113,7 +113,7 @@ extern "C" fn tables_parquet_read(reader: &mut Reader, row_group: usize, column:
     })
 }
 
-#[no_mangle]
+#[unsafe(no_mangle)]
 extern "C" fn tables_parquet_reader_free(reader: Option<Box<Reader>>) {
     free(reader);
 }

@@ -61,7 +61,7 @@ unsafe fn write_column(column: &mut SerializedColumnWriter, physical: Physical, 
     }
 }
 
-#[no_mangle]
+#[unsafe(no_mangle)]
 unsafe extern "C" fn tables_parquet_create(
     path: Text,
     columns: *const Column,
@@ -80,7 +80,7 @@ unsafe extern "C" fn tables_parquet_create(
     })
 }
 
-#[no_mangle]
+#[unsafe(no_mangle)]
 unsafe extern "C" fn tables_parquet_write(writer: &mut Writer, columns: *const Values, count: usize) -> c_int {
     guard(|| {
         let columns = slice(columns, count);
@@ -102,7 +102,7 @@ unsafe extern "C" fn tables_parquet_write(writer: &mut Writer, columns: *const V
     })
 }
 
-#[no_mangle]
+#[unsafe(no_mangle)]
 extern "C" fn tables_parquet_finish(writer: &mut Writer) -> c_int {
     guard(|| {
         writer.finish()?;
@@ -110,7 +110,7 @@ extern "C" fn tables_parquet_finish(writer: &mut Writer) -> c_int {
     })
 }
 
-#[no_mangle]
+#[unsafe(no_mangle)]
 extern "C" fn tables_parquet_writer_free(writer: Option<Box<Writer>>) {
     free(writer);
 }

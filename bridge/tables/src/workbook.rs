@@ -334,7 +334,7 @@ impl Workbook {
     }
 }
 
-#[no_mangle]
+#[unsafe(no_mangle)]
 unsafe extern "C" fn tables_workbook_open(
     path: Text,
     sheet: Text,
@@ -356,7 +356,7 @@ unsafe extern "C" fn tables_workbook_open(
     })
 }
 
-#[no_mangle]
+#[unsafe(no_mangle)]
 extern "C" fn tables_workbook_next(workbook: &mut Workbook, view: &mut RowView) -> c_int {
     guard(|| {
         let Workbook { pass: Some(pass), details, row, .. } = workbook else {
@@ -378,12 +378,12 @@ extern "C" fn tables_workbook_next(workbook: &mut Workbook, view: &mut RowView) 
     })
 }
 
-#[no_mangle]
+#[unsafe(no_mangle)]
 extern "C" fn tables_workbook_rewind(workbook: &mut Workbook) -> c_int {
     guard(|| workbook.rewind())
 }
 
-#[no_mangle]
+#[unsafe(no_mangle)]
 extern "C" fn tables_workbook_free(workbook: Option<Box<Workbook>>) {
     free(workbook);
 }

@@ -110,12 +110,12 @@ impl Scanner {
     }
 }
 
-#[no_mangle]
+#[unsafe(no_mangle)]
 extern "C" fn tables_xml_create() -> Box<Scanner> {
     Box::default()
 }
 
-#[no_mangle]
+#[unsafe(no_mangle)]
 unsafe extern "C" fn tables_xml_scan(scanner: &mut Scanner, input: Text, tags: &mut Tags) -> c_int {
     guard(|| {
         let result = scanner.scan(input.str()?);
@@ -129,7 +129,7 @@ unsafe extern "C" fn tables_xml_scan(scanner: &mut Scanner, input: Text, tags: &
     })
 }
 
-#[no_mangle]
+#[unsafe(no_mangle)]
 extern "C" fn tables_xml_free(scanner: Option<Box<Scanner>>) {
     free(scanner);
 }

@@ -45,7 +45,7 @@ impl Unzip {
     }
 }
 
-#[no_mangle]
+#[unsafe(no_mangle)]
 unsafe extern "C" fn tables_unzip_open(
     path: Text,
     unzip: *mut Option<Box<Unzip>>,
@@ -63,7 +63,7 @@ unsafe extern "C" fn tables_unzip_open(
     })
 }
 
-#[no_mangle]
+#[unsafe(no_mangle)]
 unsafe extern "C" fn tables_unzip_extract(unzip: &mut Unzip, index: usize, path: Text) -> c_int {
     guard(|| {
         if unzip.archive.by_index_data(index)?.encrypted() {
@@ -78,7 +78,7 @@ unsafe extern "C" fn tables_unzip_extract(unzip: &mut Unzip, index: usize, path:
     })
 }
 
-#[no_mangle]
+#[unsafe(no_mangle)]
 extern "C" fn tables_unzip_free(unzip: Option<Box<Unzip>>) {
     free(unzip);
 }

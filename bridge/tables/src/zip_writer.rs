@@ -13,7 +13,7 @@ fn finished() -> Error {
     Error(Status::Invalid, "the file is already finished".into())
 }
 
-#[no_mangle]
+#[unsafe(no_mangle)]
 unsafe extern "C" fn tables_zip_create(path: Text, zip: *mut Box<Zip>) -> c_int {
     guard(|| {
         zip.write(Box::new(Zip(Some(ZipWriter::new(File::create(path.path())?)))));
@@ -21,7 +21,7 @@ unsafe extern "C" fn tables_zip_create(path: Text, zip: *mut Box<Zip>) -> c_int 
     })
 }
 
-#[no_mangle]
+#[unsafe(no_mangle)]
 unsafe extern "C" fn tables_zip_start_entry(zip: &mut Zip, name: Text) -> c_int {
     guard(|| {
         let options =
@@ -30,12 +30,12 @@ unsafe extern "C" fn tables_zip_start_entry(zip: &mut Zip, name: Text) -> c_int 
     })
 }
 
-#[no_mangle]
+#[unsafe(no_mangle)]
 unsafe extern "C" fn tables_zip_write(zip: &mut Zip, data: Text) -> c_int {
     guard(|| Ok(zip.0.as_mut().ok_or_else(finished)?.write_all(data.bytes())?))
 }
 
-#[no_mangle]
+#[unsafe(no_mangle)]
 extern "C" fn tables_zip_finish(zip: &mut Zip) -> c_int {
     guard(|| {
         zip.0.take().ok_or_else(finished)?.finish()?;
@@ -43,7 +43,7 @@ extern "C" fn tables_zip_finish(zip: &mut Zip) -> c_int {
     })
 }
 
-#[no_mangle]
+#[unsafe(no_mangle)]
 extern "C" fn tables_zip_free(zip: Option<Box<Zip>>) {
     free(zip);
 }

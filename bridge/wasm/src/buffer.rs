@@ -17,7 +17,7 @@ const PROT_READ_WRITE: c_int = 0x3;
 const MAP_PRIVATE_ANONYMOUS_NORESERVE: c_int = 0x4022;
 const MADV_NOHUGEPAGE: c_int = 15;
 
-extern "C" {
+unsafe extern "C" {
     fn mmap(address: *mut c_void, size: usize, protection: c_int, flags: c_int, fd: c_int, offset: i64) -> *mut c_void;
     fn madvise(address: *mut c_void, size: usize, advice: c_int) -> c_int;
     fn munmap(address: *mut c_void, size: usize) -> c_int;

@@ -6,7 +6,7 @@
 pub type Word = [u8; 32];
 
 #[link(wasm_import_module = "vm_hooks")]
-extern "C" {
+unsafe extern "C" {
     fn read_args(destination: *mut u8);
     fn write_result(data: *const u8, size: usize);
     fn exit_early(status: u32) -> !;

@@ -19,7 +19,7 @@ const TOTAL_SUPPLY: Word = number(0);
 const BALANCES: Word = number(1);
 const ALLOWANCES: Word = number(2);
 
-#[no_mangle]
+#[unsafe(no_mangle)]
 extern "C" fn user_entrypoint(size: usize) -> u32 {
     let mut buffer = [0; INPUT_SIZE_MAX];
     // SAFETY: `size` is this function's argument.
