@@ -2,7 +2,11 @@
 // Copyright the Hanse authors
 #include "apps/reconcile/values/time_zone.hpp"
 
+// Debian's Abseil includes <ciso646>, which warns in C++20.
+#pragma GCC diagnostic push
+#pragma GCC diagnostic ignored "-Wcpp"
 #include <absl/time/time.h>
+#pragma GCC diagnostic pop
 
 #include <chrono>
 #include <cstdlib>
