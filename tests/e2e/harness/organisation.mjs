@@ -48,7 +48,7 @@ export class Organisation {
 }
 
 const filesIn = folder => readdirSync(folder, { recursive: true, withFileTypes: true })
-  .filter(entry => entry.isFile() && !/\/(data|log)\b/.test(entry.path)).map(entry => join(entry.path, entry.name));
+  .filter(entry => entry.isFile() && !/\/(data|log)\b/.test(entry.parentPath)).map(entry => join(entry.parentPath, entry.name));
 
 // No key of one is anywhere in the folders of the others.
 export function nothingIsShared() {

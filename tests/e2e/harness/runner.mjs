@@ -53,6 +53,12 @@ export async function scenario(name, body) {
     process.prependListener('unhandledRejection', exitOnUncaught);
   }
   scenarioCount++;
+  // When nothing is left that could settle the body's promise, node:test would keep the process alive forever.
+  const exitOnDeadlock = () => {
+    recordFailure(name, new Error('it awaits a promise that can never settle'));
+    process.exit(1);
+  };
+  process.prependListener('beforeExit', exitOnDeadlock);
   let isRunning = false;
   await test(name, async () => {
     isRunning = true;
@@ -65,6 +71,7 @@ export async function scenario(name, body) {
       isRunning = false;
     }
   });
+  process.off('beforeExit', exitOnDeadlock);
   if (isRunning) recordFailure(name, new Error('it was cancelled before its end'));
   await setImmediate(); // The reporter prints the result before the caller can exit.
 }
