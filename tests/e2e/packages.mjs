@@ -22,7 +22,7 @@ function run(program, ...args) {
   try {
     return execFileSync(program, args, { encoding: 'utf8', stdio: ['ignore', 'pipe', 'pipe'], maxBuffer: 1 << 28 });
   } catch (error) {
-    throw new Error(`${program} ${args.join(' ')}\n${error.stdout}\n${error.stderr}`);
+    throw new Error(`${program} ${args.join(' ')}\n${error.stdout}\n${error.stderr}`, { cause: error });
   }
 }
 

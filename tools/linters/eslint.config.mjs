@@ -11,7 +11,7 @@ export default [
   ...vue.configs['flat/essential'].map(config => ({ ...config, files: ['**/*.vue'] })),
   { files: ['**/*.vue'], languageOptions: { parserOptions: { parser: typescript.parser } }, rules: { 'vue/no-v-html': 'error' } },
   {
-    languageOptions: { ecmaVersion: 2024, globals: { ...globals.node, ...globals.browser } },
+    languageOptions: { globals: { ...globals.node, ...globals.browser } },
     rules: {
       'eqeqeq': 'error',
       'no-unused-vars': 'error',
@@ -19,16 +19,6 @@ export default [
       'prefer-const': ['error', { destructuring: 'all' }],
       'no-throw-literal': 'error',
       'require-atomic-updates': 'off',
-    },
-  },
-  {
-    files: ['{bench,tests,tools}/**/*.mjs'],
-    rules: {
-      'no-restricted-syntax': ['error', {
-        selector: 'CallExpression[callee.property.name=/^(with|toSorted|toReversed|toSpliced)$/], ' +
-          'MemberExpression[object.type=MetaProperty][property.name=/^(dirname|filename)$/]',
-        message: "Debian 12's Node.js 18 does not have this.",
-      }],
     },
   },
   { files: ['**/*.{ts,tsx,vue}'], rules: { 'no-unused-vars': 'off', '@typescript-eslint/explicit-module-boundary-types': 'error' } },

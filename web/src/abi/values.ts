@@ -152,7 +152,7 @@ export function valueOf(parameter: Parameter, typed: Typed, place = parameter.na
         t(`expected ${length} values, got ${parts.length}`, `应有 ${length} 个值，实为 ${parts.length} 个`),
       );
   } catch (error) {
-    throw new Error(`${place}: ${(error as Error).message}`);
+    throw new Error(`${place}: ${(error as Error).message}`, { cause: error });
   }
   return parts.map((part, i) =>
     list ? valueOf(list.item, part, `${place}[${i}]`) : valueOf(members![i], part, `${place}.${members![i].name || i}`),
