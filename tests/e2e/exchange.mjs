@@ -9,7 +9,6 @@ import { once } from 'node:events';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
-import { withElement } from './harness/arrays.mjs';
 import { signedHeader } from '../../verifiers/solidity/arguments.mjs';
 import { accept, accounts, ethers, hanse, root, rpc, until } from './harness/chain.mjs';
 import { requirePackages } from './harness/npm.mjs';
@@ -181,7 +180,7 @@ async function rejectsForgedAndReplayedProofs(exchange) {
   await expectRevert('WrongSignature', escrow.settle, id, await proveOrder(payment, id, escrow.runner.provider));
   // The error depends on where the two orders' trie paths diverge.
   await assert.rejects(escrow.settle.staticCall(twin.id, proof), { code: 'CALL_EXCEPTION' });
-  const unfunded = withElement(order, 2, 1000);
+  const unfunded = order.with(2, 1000);
   await expectRevert('WrongProvenStatus', payment.list, unfunded, await proveOrder(escrow, await escrow.idOf(unfunded)));
 
   await mined(escrow.settle(id, proof));

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
 // Blocks that Fabric's nodes did not produce.
-import { withElement } from '../harness/arrays.mjs';
 import { load } from '../fabric/channel.mjs';
 
 const { MockOrderer } = await load('differential/mock_orderer.mjs');
@@ -43,11 +42,11 @@ export function changeCode(blocks) {
   const block = blocks.at(-1);
   const { VALID, MVCC_READ_CONFLICT } = peer.TxValidationCode;
   const codes = codesOf(block);
-  block.metadata.metadata[TRANSACTIONS_FILTER] = Buffer.from(withElement(codes, 0, codes[0] === VALID ? MVCC_READ_CONFLICT : VALID));
+  block.metadata.metadata[TRANSACTIONS_FILTER] = Buffer.from(codes.with(0, codes[0] === VALID ? MVCC_READ_CONFLICT : VALID));
 }
 
 export function changeCommitHash(blocks) {
   const block = blocks.at(-1);
   const hash = commitHashOf(block);
-  block.metadata.metadata[COMMIT_HASH] = encode(common.Metadata, { value: withElement(hash, 0, hash[0] ^ 1) });
+  block.metadata.metadata[COMMIT_HASH] = encode(common.Metadata, { value: hash.with(0, hash[0] ^ 1) });
 }

@@ -4,7 +4,6 @@
 import assert from 'node:assert/strict';
 import { appendFileSync, cpSync, readFileSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { withElement } from '../harness/arrays.mjs';
 import { until } from '../harness/chain.mjs';
 import { expectProgress } from '../harness/terminal.mjs';
 import { waitUntilReady } from './administration.mjs';
@@ -147,7 +146,7 @@ class SnapshotTest {
 
     chain.run('chain', 'stop', this.node(i));
     const file = join(archive, channel, `${first}-${first + 1}.blocks`), intact = readFileSync(file);
-    writeFileSync(file, withElement(intact, -40, intact.at(-40) ^ 1));
+    writeFileSync(file, intact.with(-40, intact.at(-40) ^ 1));
     await assert.rejects(move('unarchive'), rejection(/is damaged or belongs to another ledger/));
     rmSync(file);
     await assert.rejects(move('unarchive'), rejection(new RegExp(`no file that ends with block ${first + 1}`)));

@@ -5,7 +5,6 @@ import assert from 'node:assert/strict';
 import { X509Certificate } from 'node:crypto';
 import { mkdirSync } from 'node:fs';
 import { join } from 'node:path';
-import { withElement } from '../harness/arrays.mjs';
 import { scenario } from '../harness/runner.mjs';
 import { attempt, directory, expectFailure, json, openssl, read, savedOnWindows, write } from './shell.mjs';
 
@@ -58,7 +57,7 @@ await scenario('verify notices a revoked intermediate CA, and says what it could
   openssl(`${asRoot} -revoke pki/branch.crt`);
   openssl(`${asRoot} -gencrl -crldays 1 -out revoked.crl`);
   expectFailure(/CN=branch.* has been revoked/, ...verify, '--crl', 'revoked.crl');
-  assert.equal(json(...withElement(verify, 4, 'pki/branch.crt')).chains[0].certificates.length, 2, 'an intermediate CA can be trusted alone');
+  assert.equal(json(...verify.with(4, 'pki/branch.crt')).chains[0].certificates.length, 2, 'an intermediate CA can be trusted alone');
 });
 
 await scenario("verify checks a chain's P-256 and SM2 certificates and their revocation", () => {

@@ -5,7 +5,6 @@ import assert from 'node:assert/strict';
 import { execFileSync } from 'node:child_process';
 import { existsSync } from 'node:fs';
 import { join, resolve } from 'node:path';
-import { withElement } from '../harness/arrays.mjs';
 import { ethers, hanse, root } from '../harness/chain.mjs';
 import { scenario } from '../harness/runner.mjs';
 import { expectFailure, json, options, read, savedOnWindows, write } from './shell.mjs';
@@ -68,7 +67,7 @@ await scenario('a wrong word or share is named', () => {
   const [first, second] = json('account', 'split', 'test0', 'first').files;
   const [, other] = json('account', 'split', 'test0', 'second').files;
   const words = wordsOf(second).split(' ');
-  const withWord = word => write('copied.txt', withElement(words, 9, word).join(' '));
+  const withWord = word => write('copied.txt', words.with(9, word).join(' '));
   expectFailure(/copied\.txt: word 10, "zerro", is not in .* did you mean "zero"/, 'account', 'recover', first, withWord('zerro'));
   expectFailure(/copied\.txt: the checksum is wrong; check word 10/, 'account', 'recover', first, withWord(words[9] === 'zero' ? 'acid' : 'zero'));
   expectFailure(/standard\/share-1\.txt is for account/, 'account', 'recover', first, 'standard/share-1.txt');

@@ -4,7 +4,6 @@
 import assert from 'node:assert/strict';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { withElement } from '../../harness/arrays.mjs';
 import { until } from '../../harness/chain.mjs';
 import { scenario } from '../../harness/runner.mjs';
 import { withHosts } from '../hosts.mjs';
@@ -34,7 +33,7 @@ async function rejectBeforeConnecting(hosts) {
   const lines = readFileSync(operator.file, 'utf8').split('\n');
   for (const { find, line, fix } of kMistakes) {
     const index = lines.findIndex(text => find.test(text));
-    writeFileSync(operator.file, withElement(lines, index, line).join('\n'));
+    writeFileSync(operator.file, lines.with(index, line).join('\n'));
     const text = await operator.text(1, 'apply');
     assert.match(text, new RegExp(`deploy\\.ini:${index + 1}:`));
     assert.match(text, fix);
