@@ -30,20 +30,28 @@ const input = ['index.html', 'deploy.html'];
 const verifier = fileURLToPath(new URL('../verifiers/typescript/src', import.meta.url));
 const wallet = fileURLToPath(new URL('../wallet/src', import.meta.url));
 
+// Resolves the packages that these two libraries import from this directory. Vite's `dedupe` would also force this
+// directory's @noble packages on ethers, which needs older ones.
+const sharedPackages = {
+  name: 'shared-packages',
+  enforce: 'pre',
+  resolveId(id, importer) {
+    const isShared = /^@(noble|solana)\//.test(id) && [verifier, wallet].some(source => importer?.startsWith(source));
+    return isShared ? this.resolve(id, import.meta.filename) : null;
+  },
+};
+
 export default {
   base: './', // A proxy may serve the console under a path.
-  plugins: [vue(), licences(), libraryAbi()],
+  plugins: [vue(), licences(), libraryAbi(), sharedPackages],
   // These libraries are built from their sources, with this directory's copies of their packages.
-  resolve: {
-    alias: { '@hanse/verifier': `${verifier}/index.ts`, '@hanse/wallet': `${wallet}/index.ts` },
-    dedupe: ['@noble/curves', '@noble/hashes', '@solana/zk-sdk'],
-  },
+  resolve: { alias: { '@hanse/verifier': `${verifier}/index.ts`, '@hanse/wallet': `${wallet}/index.ts` } },
   // The library of SM3 asks for Node's crypto only where a browser's is missing.
   build: {
     target: 'es2022',
     reportCompressedSize: false,
     chunkSizeWarningLimit: 1800,
-    rollupOptions: { input, external: ['crypto'] },
+    rolldownOptions: { input, external: ['crypto'] },
   },
   server: { proxy: { '/api': node, '/solc': node }, fs: { allow: ['.', verifier, wallet] } },
 };

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// The TypeScript client in wallet/src, compiled for Node.js 18 and with its prover loaded.
-import { randomUUID, webcrypto } from 'node:crypto';
+// The TypeScript client in wallet/src, bundled and with its prover loaded.
+import { randomUUID } from 'node:crypto';
 import { readFileSync, rmSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { fileURLToPath, pathToFileURL } from 'node:url';
@@ -17,7 +17,6 @@ createRequire(import.meta.url)('esbuild').buildSync({
   alias: { '@hanse/verifier': pathOf('../../verifiers/typescript/src/index.ts') },
   external: ['@noble/*', '@solana/*'],
   tsconfigRaw: '{}',
-  target: 'node18',
   format: 'esm',
   bundle: true,
   outfile,
@@ -25,5 +24,4 @@ createRequire(import.meta.url)('esbuild').buildSync({
 
 export const client = await import(pathToFileURL(outfile).href).finally(() => rmSync(outfile));
 
-globalThis.crypto ??= webcrypto;
 await client.loadProver(readFileSync(pathOf('node_modules/@solana/zk-sdk/dist/web/index_bg.wasm')));

@@ -44,12 +44,12 @@ test('both verifiers reject another valid value in any field of any proof', () =
 
   // This is the encoding of a point and also of a scalar, so only an equation can reject it.
   let candidate = G;
-  while (candidate.toRawBytes()[31] >= Number(F.ORDER >> 248n)) candidate = candidate.add(G);
+  while (candidate.toBytes()[31] >= Number(F.ORDER >> 248n)) candidate = candidate.add(G);
 
   for (const [name, values] of calls.values()) {
     const fields = split(values.at(-1), 32);
     for (const i of fields.keys()) {
-      const proof = Buffer.concat(fields.map((field, j) => (j === i ? candidate.toRawBytes() : field)));
+      const proof = Buffer.concat(fields.map((field, j) => (j === i ? candidate.toBytes() : field)));
       for (const proofs of [ownProofs, packageProofs])
         assert.throws(() => proofs[name](...values.slice(0, -1), proof), error => error instanceof Rejection && / proof$/.test(error.message), `${name}, field ${i}`);
     }

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
 // Merlin transcripts, on the part of STROBE-128 that they use.
-import { keccakP } from '@noble/hashes/sha3';
+import { keccakP } from '@noble/hashes/sha3.js';
 
 const kRate = 166;
 const kFlags = { metadata: 0x12, data: 0x02, random: 0x07 };

@@ -14,7 +14,7 @@ function verify(reason, ProofData, ...parts) {
 }
 
 export function verifyZero(key, commitment, handle, proof) {
-  verify('zero proof', zk.ZeroCiphertextProofData, key, commitment.toRawBytes(), handle.toRawBytes(), proof);
+  verify('zero proof', zk.ZeroCiphertextProofData, key, commitment.toBytes(), handle.toBytes(), proof);
 }
 
 export function verifyValidity(keys, low, high, proof) {

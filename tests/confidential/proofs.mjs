@@ -2,11 +2,10 @@
 // Copyright the Hanse authors
 // The proofs of solana-zk-sdk, verified without that library. The library folds each proof's equations into one with
 // weights from the transcript; this file checks every equation separately, so a badly derived weight cannot fool both.
-// It needs a newer @noble/curves than the client's, whose point addition is incomplete.
-import { Field } from 'newer-noble-curves/abstract/modular';
-import { bytesToNumberLE, numberToBytesLE } from 'newer-noble-curves/abstract/utils';
-import { ed25519, RistrettoPoint } from 'newer-noble-curves/ed25519';
-import { sha3_512, shake256 } from '@noble/hashes/sha3';
+import { Field } from '@noble/curves/abstract/modular.js';
+import { bytesToNumberLE, numberToBytesLE } from '@noble/curves/utils.js';
+import { ristretto255, ristretto255_hasher } from '@noble/curves/ed25519.js';
+import { sha3_512, shake256 } from '@noble/hashes/sha3.js';
 import { Transcript } from './merlin.mjs';
 
 export class Rejection extends Error {}
@@ -15,15 +14,15 @@ export function check(condition, reason) {
   if (!condition) throw new Rejection(reason);
 }
 
-export const F = Field(ed25519.CURVE.n);
-export const { BASE: G, ZERO: identity } = RistrettoPoint;
-export const H = RistrettoPoint.hashToCurve(sha3_512(G.toRawBytes()));
+export const F = Field(ristretto255.Point.Fn.ORDER);
+export const { BASE: G, ZERO: identity } = ristretto255.Point;
+export const H = ristretto255_hasher.deriveToCurve(sha3_512(G.toBytes()));
 
 export const split = (bytes, size) => Array.from({ length: bytes.length / size }, (_, i) => bytes.subarray(i * size, (i + 1) * size));
 
 export function point(bytes) {
   try {
-    return RistrettoPoint.fromHex(bytes);
+    return ristretto255.Point.fromBytes(bytes);
   } catch {
     throw new Rejection('point encoding');
   }
@@ -81,7 +80,7 @@ export function verifyZero(key, commitment, handle, proof) {
   check(!commitment.equals(identity) && !handle.equals(identity), 'identity');
   const transcript = startTranscript('zero-ciphertext');
   transcript.append('pubkey', key);
-  transcript.append('ciphertext', Buffer.concat([commitment.toRawBytes(), handle.toRawBytes()]));
+  transcript.append('ciphertext', Buffer.concat([commitment.toBytes(), handle.toBytes()]));
   transcript.append('dom-sep', 'zero-ciphertext-proof');
   transcript.append('Y_P', keyNonce);
   transcript.append('Y_D', handleNonce);
@@ -113,7 +112,7 @@ export function verifyValidity(keys, low, high, proof) {
 }
 
 const [generatorsG, generatorsH] = ['G', 'H'].map(label =>
-  split(shake256(`GeneratorsChain${label}`, { dkLen: 128 * 64 }), 64).map(bytes => RistrettoPoint.hashToCurve(bytes)));
+  split(shake256(Buffer.from(`GeneratorsChain${label}`), { dkLen: 128 * 64 }), 64).map(bytes => ristretto255_hasher.deriveToCurve(bytes)));
 
 function powers(base, count) {
   const result = [1n];

@@ -11,7 +11,7 @@ export const [sender, recipient, auditor] = [1, 2, 3].map(byte => new SecretKey(
 export const domain = client.domainOf('chain0', 'group0', 20200n, `0x${'11'.repeat(20)}`);
 
 /** Returns the bucket of public deposits whose chunks add up to these values. */
-export const publicBucket = chunks => Buffer.concat(chunks.map(chunk => Buffer.concat([G.multiplyUnsafe(chunk).toRawBytes()], 96)));
+export const publicBucket = chunks => Buffer.concat(chunks.map(chunk => Buffer.concat([G.multiplyUnsafe(chunk).toBytes()], 96)));
 
 export function createVectors() {
   const context = Buffer.from('context');

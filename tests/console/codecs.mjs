@@ -4,10 +4,11 @@
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { buildSync } from 'esbuild';
 import { ethers, root } from '../e2e/harness/chain.mjs';
-import { saved, webPackage } from './nodes.mjs';
+import { saved } from './nodes.mjs';
 
-const { outputFiles: [bundle] } = webPackage('esbuild').buildSync({
+const { outputFiles: [bundle] } = buildSync({
   stdin: { contents: ['abi/coding', 'abi/scale', 'abi/contracts', 'abi/values', 'api/node', 'calls/wrappers', 'keys/native', 'tokens/amounts', 'wasm/deployment'].map(name => `export * from './${name}';`).join(''), resolveDir: join(root, 'web/src') },
   banner: { js: 'const localStorage = { getItem: () => "en" }, document = { documentElement: {}, createElement() {} }, addEventListener = () => {}, location = new URL("http://localhost/");' },
   bundle: true, write: false, format: 'esm', external: ['crypto', 'virtual:*'],

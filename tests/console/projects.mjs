@@ -6,13 +6,10 @@ import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { posix } from 'node:path';
 import { Script } from 'node:vm';
-import { webPackage } from './nodes.mjs';
+import { hardhatProject, mavenProject } from '../../web/src/workbench/projects.ts';
 import { scenario } from '../e2e/harness/runner.mjs';
 
-const web = new URL('../../web/', import.meta.url), read = url => readFileSync(url, 'utf8');
-const { transformSync } = webPackage('esbuild');
-const { code } = transformSync(read(new URL('src/workbench/projects.ts', web)), { loader: 'ts', format: 'esm' });
-const { hardhatProject, mavenProject } = await import(`data:text/javascript,${encodeURIComponent(code)}`);
+const read = url => readFileSync(url, 'utf8');
 
 const plain = {
   sources: { 'MyToken.sol': 'import "./lib/Book.sol";', 'lib/Book.sol': 'library Book {}', '账本.sol': '' },

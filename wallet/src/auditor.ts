@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
 // The auditor's view of a token. It only reads and proves; other accounts send the transactions that use its proofs.
-import { equalBytes } from '@noble/curves/abstract/utils';
+import { equalBytes } from '@noble/curves/utils.js';
 import { decrypt, decryptWithAny } from './decryption.ts';
 import { BUCKETS_PER_SPEND, creditOf, encodeContext, ensure, sum, swapReaders, toHex, type Hex } from './formats.ts';
 import type { SecretKey } from './keys.ts';

@@ -2,15 +2,15 @@
 // Copyright the Hanse authors
 // Decryption is a search for a small discrete logarithm. The prover's package always searches 32 bits, whereas this
 // baby-step giant-step search is bounded by the bucket's number of credits, which is usually tiny.
-import type { ExtPointType as EdwardsPoint } from '@noble/curves/abstract/edwards';
-import { ed25519 } from '@noble/curves/ed25519';
+import type { EdwardsPoint } from '@noble/curves/abstract/edwards.js';
+import { ed25519 } from '@noble/curves/ed25519.js';
 import { CHUNK_BASE, ConfidentialError, ensure, G, readBucket, type Point, type Reader } from './formats.ts';
 import type { SecretKey } from './keys.ts';
 
 const CHUNK_MAX = 65535;
 const CREDITS_MAX = 65536;
 const TABLE_SIZE_MIN = 1024;
-const { Fp } = ed25519.CURVE;
+const { Fp } = ed25519.Point;
 
 // Encoding a ristretto255 point takes a square root. Instead, compare the underlying Edwards points: the four that
 // represent one element differ by a point of order four, so their fourfolds are equal. noble's types hide `ep`.
@@ -25,8 +25,8 @@ const babySteps = new Map<bigint, number>();
 function walk(start: EdwardsPoint, step: EdwardsPoint, count: number): { y: bigint; sign: number }[] {
   const points = [start];
   while (points.length < count) points.push(points[points.length - 1].add(step));
-  const inverses = Fp.invertBatch(points.map(point => point.ez));
-  return points.map(({ ex, ey }, i) => ({ y: Fp.mul(ey, inverses[i]), sign: Fp.mul(ex, inverses[i]) & 1n ? -1 : 1 }));
+  const inverses = Fp.invertBatch(points.map(point => point.Z));
+  return points.map(({ X, Y }, i) => ({ y: Fp.mul(Y, inverses[i]), sign: Fp.mul(X, inverses[i]) & 1n ? -1 : 1 }));
 }
 
 function growTable(size: number): void {

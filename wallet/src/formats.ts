@@ -1,13 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
 // The byte layouts and hashes of confidential payments. "Confidential formats" in the Hanse manual defines them.
-import { bytesToHex, bytesToNumberLE, concatBytes, hexToBytes, numberToBytesBE } from '@noble/curves/abstract/utils';
-import { ed25519, RistrettoPoint } from '@noble/curves/ed25519';
-import { sha256 } from '@noble/hashes/sha256';
-import { sha3_512 } from '@noble/hashes/sha3';
-import { sha512 } from '@noble/hashes/sha512';
+import { bytesToHex, bytesToNumberLE, concatBytes, hexToBytes, numberToBytesBE } from '@noble/curves/utils.js';
+import { ristretto255, ristretto255_hasher } from '@noble/curves/ed25519.js';
+import { sha256, sha512 } from '@noble/hashes/sha2.js';
+import { sha3_512 } from '@noble/hashes/sha3.js';
 
-export type Point = InstanceType<typeof RistrettoPoint>;
+export type Point = InstanceType<typeof ristretto255.Point>;
 /** Hex digits after `0x`. */
 export type Hex = string;
 export type Reader = 'owner' | 'auditor';
@@ -18,9 +17,9 @@ export const CHUNK_BASE = 65536n;
 export const POINT_SIZE = 32;
 export const BUCKET_SIZE = 384;
 export const ENCRYPTED_AMOUNT_SIZE = 512;
-export const ORDER = ed25519.CURVE.n;
-export const G = RistrettoPoint.BASE;
-export const H = RistrettoPoint.hashToCurve(sha3_512(G.toRawBytes()));
+export const ORDER = ristretto255.Point.Fn.ORDER;
+export const G = ristretto255.Point.BASE;
+export const H = ristretto255_hasher.deriveToCurve!(sha3_512(G.toBytes()));
 
 const CHUNKS = [0, 1, 2, 3];
 const OPERATIONS = {
@@ -86,20 +85,10 @@ export function chunksOf(amount: bigint): bigint[] {
 
 export function readPoint(bytes: Uint8Array, index = 0): Point {
   try {
-    return RistrettoPoint.fromHex(bytes.subarray(index * POINT_SIZE, (index + 1) * POINT_SIZE));
+    return ristretto255.Point.fromBytes(bytes.subarray(index * POINT_SIZE, (index + 1) * POINT_SIZE));
   } catch {
     throw new ConfidentialError('invalid_input', 'a key or ciphertext is not a valid ristretto255 point');
   }
-}
-
-/**
- * Use this instead of `Point.add`. In @noble/curves 1.2.0, which ethers pins, that returns a wrong result for two
- * different internal representations of one point, such as a sum of public amounts and the same amount decoded.
- */
-export const addPoints = (a: Point, b: Point): Point => a.add(a.equals(b) ? a : b);
-
-export function subtractPoints(a: Point, b: Point): Point {
-  return b.equals(RistrettoPoint.ZERO) ? a : addPoints(a, RistrettoPoint.ZERO.subtract(b));
 }
 
 export interface Ciphertext {

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-import { invert } from '@noble/curves/abstract/modular';
-import { concatBytes, numberToBytesLE } from '@noble/curves/abstract/utils';
-import { ensure, H, hashToScalar, ORDER, subtractPoints, utf8, type Ciphertext, type Point } from './formats.ts';
+import { invert } from '@noble/curves/abstract/modular.js';
+import { concatBytes, numberToBytesLE } from '@noble/curves/utils.js';
+import { ensure, H, hashToScalar, ORDER, utf8, type Ciphertext, type Point } from './formats.ts';
 
 /** An encryption key. It is separate from the account's signing key, and spending needs both. */
 export class SecretKey {
@@ -14,12 +14,12 @@ export class SecretKey {
   constructor(seed: Uint8Array) {
     ensure(seed.length === 32, 'invalid_input', 'a seed must have 32 bytes');
     this.#scalar = hashToScalar(concatBytes(utf8('hanse-confidential-key-v1'), seed));
-    this.publicKey = H.multiply(invert(this.#scalar, ORDER)).toRawBytes();
+    this.publicKey = H.multiply(invert(this.#scalar, ORDER)).toBytes();
   }
 
   /** Returns value * G, if the ciphertext is for this key. */
   unmask({ commitment, handle }: Ciphertext): Point {
-    return subtractPoints(commitment, handle.multiply(this.#scalar));
+    return commitment.subtract(handle.multiply(this.#scalar));
   }
 
   /** Returns the secret scalar in the prover's encoding. */

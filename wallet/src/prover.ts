@@ -2,11 +2,11 @@
 // Copyright the Hanse authors
 // Creates the proofs that the built-in verifier accepts. Every proof comes unchanged from @solana/zk-sdk; this file
 // only builds their statements. The functions are synchronous, and need `loadProver` to have finished.
-import { concatBytes } from '@noble/curves/abstract/utils';
-import { RistrettoPoint } from '@noble/curves/ed25519';
+import { concatBytes } from '@noble/curves/utils.js';
+import { ristretto255 } from '@noble/curves/ed25519.js';
 import init, * as zk from '@solana/zk-sdk/web';
-import { addPoints, bindingOf, BUCKETS_PER_SPEND, CHUNK_BASE, chunksOf, ensure, G, H } from './formats.ts';
-import { readBucket, readPoint, refundOf, subtractPoints, uint64, type Ciphertext, type Reader } from './formats.ts';
+import { bindingOf, BUCKETS_PER_SPEND, CHUNK_BASE, chunksOf, ensure, G, H } from './formats.ts';
+import { readBucket, readPoint, refundOf, uint64, type Ciphertext, type Reader } from './formats.ts';
 import { BUCKET_SIZE, ENCRYPTED_AMOUNT_SIZE, toHex, type Hex } from './formats.ts';
 import type { SecretKey } from './keys.ts';
 
@@ -48,14 +48,14 @@ interface Encrypted {
   validity: Uint8Array;
 }
 
-const ZERO: Ciphertext = { commitment: RistrettoPoint.ZERO, handle: RistrettoPoint.ZERO };
+const ZERO: Ciphertext = { commitment: ristretto255.Point.ZERO, handle: ristretto255.Point.ZERO };
 
 // The package serialises a statement followed by its proof. The verifier builds the statement itself.
 const proofOf = (data: { toBytes(): Uint8Array; context(): { toBytes(): Uint8Array } }): Uint8Array =>
   data.toBytes().slice(data.context().toBytes().length);
 
 function importKey(key: Uint8Array): zk.ElGamalPubkey {
-  const isValid = key.length === 32 && !readPoint(key).equals(RistrettoPoint.ZERO);
+  const isValid = key.length === 32 && !readPoint(key).equals(ristretto255.Point.ZERO);
   ensure(isValid, 'invalid_input', 'a public key must have 32 bytes and must not be zero');
   return zk.ElGamalPubkey.fromBytes(key);
 }
@@ -114,15 +114,15 @@ function addBuckets(buckets: Uint8Array[], reader: Reader): Ciphertext {
   let { commitment, handle } = ZERO;
   for (const bucket of buckets) {
     for (const [i, chunk] of readBucket(bucket, reader).entries()) {
-      commitment = addPoints(commitment, chunk.commitment.multiplyUnsafe(CHUNK_BASE ** BigInt(i)));
-      handle = addPoints(handle, chunk.handle.multiplyUnsafe(CHUNK_BASE ** BigInt(i)));
+      commitment = commitment.add(chunk.commitment.multiplyUnsafe(CHUNK_BASE ** BigInt(i)));
+      handle = handle.add(chunk.handle.multiplyUnsafe(CHUNK_BASE ** BigInt(i)));
     }
   }
   return { commitment, handle };
 }
 
 function subtract(a: Ciphertext, b: Ciphertext): Ciphertext {
-  return { commitment: subtractPoints(a.commitment, b.commitment), handle: subtractPoints(a.handle, b.handle) };
+  return { commitment: a.commitment.subtract(b.commitment), handle: a.handle.subtract(b.handle) };
 }
 
 const inPublic = (amount: bigint): Ciphertext => ({ ...ZERO, commitment: G.multiplyUnsafe(amount) });
@@ -130,13 +130,13 @@ const inPublic = (amount: bigint): Ciphertext => ({ ...ZERO, commitment: G.multi
 /** Adds (t * H, t * P), which encrypts zero, so that the zero proof is valid only for this t. */
 function bind({ commitment, handle }: Ciphertext, publicKey: Uint8Array, t: bigint): Uint8Array {
   return concatBytes(
-    addPoints(commitment, H.multiplyUnsafe(t)).toRawBytes(),
-    addPoints(handle, readPoint(publicKey).multiplyUnsafe(t)).toRawBytes(),
+    commitment.add(H.multiplyUnsafe(t)).toBytes(),
+    handle.add(readPoint(publicKey).multiplyUnsafe(t)).toBytes(),
   );
 }
 
 function proveZero(key: SecretKey, ciphertext: Ciphertext, t: bigint): Uint8Array {
-  const isZero = key.unmask(ciphertext).equals(RistrettoPoint.ZERO);
+  const isZero = key.unmask(ciphertext).equals(ristretto255.Point.ZERO);
   ensure(isZero, 'wrong_key', 'the buckets do not contain the stated value for this encryption key');
   const keypair = zk.ElGamalKeypair.fromSecretKey(zk.ElGamalSecretKey.fromBytes(key.exportScalar()));
   const bound = zk.ElGamalCiphertext.fromBytes(bind(ciphertext, key.publicKey, t))!;

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
 // Reads the public state of a ConfidentialToken. Nothing here needs a key.
-import { bytesToNumberBE } from '@noble/curves/abstract/utils';
+import { bytesToNumberBE } from '@noble/curves/utils.js';
 import { ENCRYPTED_AMOUNT_SIZE, ensure, fromHex, toHex, type Hex } from './formats.ts';
 
 export interface Log {

@@ -2,7 +2,7 @@
 // Copyright the Hanse authors
 // One account's confidential balance. The balance needs only the key and the token's current state. The wallet stores
 // just the notes in pending.ts, and takes the outcome of a spend from the state instead of the node's report.
-import { concatBytes, equalBytes } from '@noble/curves/abstract/utils';
+import { concatBytes, equalBytes } from '@noble/curves/utils.js';
 import { decrypt, decryptWithAny } from './decryption.ts';
 import { BUCKETS_PER_SPEND, ConfidentialError, creditOf, encodeContext, ENCRYPTED_AMOUNT_SIZE } from './formats.ts';
 import { ensure, refundOf, sum, toHex, uint64, type Context, type Hex } from './formats.ts';

@@ -1,10 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
 // The hash and the signatures of a group. A key is x ‖ y, and a node id is a key.
-import { Field } from '@noble/curves/abstract/modular';
-import { weierstrassPoints } from '@noble/curves/abstract/weierstrass';
-import { secp256k1 } from '@noble/curves/secp256k1';
-import { keccak_256 } from '@noble/hashes/sha3';
+import { weierstrass } from '@noble/curves/abstract/weierstrass.js';
+import { secp256k1 } from '@noble/curves/secp256k1.js';
+import { keccak_256 } from '@noble/hashes/sha3.js';
 import { concat, equal, fixed, toNumber, utf8 } from './bytes.js';
 import { sm3 } from './sm3.js';
 
@@ -17,7 +16,7 @@ export interface Suite {
 export function recover(r: bigint, s: bigint, parity: number, digest: Uint8Array): Uint8Array | undefined {
   try {
     const signature = new secp256k1.Signature(r, s).addRecoveryBit(parity);
-    return parity > 1 || signature.hasHighS() ? undefined : signature.recoverPublicKey(digest).toRawBytes(false).subarray(1);
+    return parity > 1 || signature.hasHighS() ? undefined : signature.recoverPublicKey(digest).toBytes(false).subarray(1);
   } catch {
     return undefined;
   }
@@ -42,7 +41,7 @@ const curve = {
   Gx: 0x32c4ae2c1f1981195f9904466a39c9948fe30bbff2660be1715a4589334c74c7n,
   Gy: 0xbc3736a2f4f6779c59bdcee36b692153d0a9877cc62a474002df32e52139f0a0n,
 };
-const Point = weierstrassPoints({ ...curve, Fp: Field(p), h: 1n }).ProjectivePoint;
+const Point = weierstrass({ ...curve, p, h: 1n });
 const kUserId = utf8('1234567812345678');
 const kIdentityPrefix = concat(fixed(8 * kUserId.length, 2), kUserId, ...[curve.a, curve.b, curve.Gx, curve.Gy].map(number => fixed(number, 32)));
 
@@ -57,8 +56,8 @@ export const sm: Suite = {
     try {
       const signer = Point.fromAffine({ x, y });
       signer.assertValidity();
-      const sum = Point.BASE.multiplyAndAddUnsafe(signer, s, t);
-      return sum !== undefined && (e + sum.toAffine().x) % curve.n === r;
+      const sum = Point.BASE.multiplyUnsafe(s).add(signer.multiplyUnsafe(t));
+      return !sum.is0() && (e + sum.toAffine().x) % curve.n === r;
     } catch {
       return false;   // the key is no point of the curve
     }

@@ -1,14 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
 // Pedersen commitments on ristretto255, and two of the proofs that the contract at 0x5100 verifies. Points are hex.
-import { mod } from '@noble/curves/abstract/modular';
-import { bytesToNumberLE, numberToBytesLE } from '@noble/curves/abstract/utils';
-import { ed25519, RistrettoPoint } from '@noble/curves/ed25519';
+import { mod } from '@noble/curves/abstract/modular.js';
+import { bytesToNumberLE, numberToBytesLE } from '@noble/curves/utils.js';
+import { ristretto255 } from '@noble/curves/ed25519.js';
 import { keccak256, randomBytes } from 'ethers/crypto';
 import { concat, getBytes, hexlify } from 'ethers/utils';
 
-const ORDER = ed25519.CURVE.n,
-  G = hexlify(RistrettoPoint.BASE.toRawBytes());
+const ORDER = ristretto255.Point.Fn.ORDER,
+  G = hexlify(ristretto255.Point.BASE.toBytes());
 
 export const randomScalar = (): bigint => mod(bytesToNumberLE(randomBytes(64)), ORDER);
 const challengeOf = (...points: string[]): bigint => bytesToNumberLE(getBytes(keccak256(concat(points))));
@@ -17,8 +17,8 @@ const scalarBytes = (scalar: bigint): Uint8Array => numberToBytesLE(mod(scalar, 
 function sumOf(...terms: [scalar: bigint, point: string][]): string {
   const products = terms
     .filter(([scalar]) => scalar !== 0n)
-    .map(([scalar, point]) => RistrettoPoint.fromHex(getBytes(point)).multiply(scalar));
-  return hexlify(products.reduce((sum, one) => sum.add(one), RistrettoPoint.ZERO).toRawBytes());
+    .map(([scalar, point]) => ristretto255.Point.fromBytes(getBytes(point)).multiply(scalar));
+  return hexlify(products.reduce((sum, one) => sum.add(one), ristretto255.Point.ZERO).toBytes());
 }
 
 /** The commitment, and the proof that its maker can open it. */

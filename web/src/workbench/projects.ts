@@ -154,9 +154,9 @@ export function hardhatProject(project: Project): Record<string, string> {
       private: true,
       scripts: { compile: 'hardhat compile', deploy: 'hardhat run scripts/deploy.js --network hanse' },
       devDependencies: {
-        '@nomicfoundation/hardhat-ethers': '3.1.0',
-        'ethers': '6.17.0',
-        'hardhat': '2.26.3',
+        '@nomicfoundation/hardhat-ethers': '3.1.3',
+        'ethers': '6.18.0',
+        'hardhat': '2.29.1',
         'solc': /\d+\.\d+\.\d+/.exec(project.compilerVersion)?.[0] ?? DEFAULT_SOLC_VERSION,
       },
     }),
