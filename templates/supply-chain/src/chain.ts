@@ -36,8 +36,12 @@ export class Chain {
   /** The addresses of the parties and contracts, in lower case like those in the export. */
   readonly addresses = {} as Record<Party | ContractName, Address>;
   private readonly client;
+  readonly url: string;
+  private readonly signers: Record<Party, Signer>;
 
-  private constructor(readonly url: string, private readonly signers: Record<Party, Signer>) {
+  private constructor(url: string, signers: Record<Party, Signer>) {
+    this.url = url;
+    this.signers = signers;
     this.client = createPublicClient({ transport: http(url) });
     for (const party of parties) {
       this.addresses[party] = signers[party].address.toLowerCase() as Address;

@@ -4,9 +4,9 @@
 import { execFile, spawn } from 'node:child_process';
 import { copyFileSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { DatabaseSync } from 'node:sqlite';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { promisify } from 'node:util';
-import Database from 'libsql';
 import { contractNames, type Chain } from './chain.ts';
 
 const catchUpTimeoutMs = 30_000;
@@ -16,10 +16,11 @@ export class Exporter {
   private readonly child;
   private readonly closed;
   private log = '';
+  private readonly chain: Chain;
 
-  private constructor(private readonly chain: Chain, directory: string) {
-    this.database = new Database(join(directory, 'ledger.db'));
-    this.database.exec('PRAGMA busy_timeout = 5000; PRAGMA query_only = ON');
+  private constructor(chain: Chain, directory: string) {
+    this.chain = chain;
+    this.database = new DatabaseSync(join(directory, 'ledger.db'), { readOnly: true, timeout: 5000 });
     this.child = spawn('hanse', ['export', 'run'], { cwd: directory, stdio: ['ignore', 'ignore', 'pipe'] });
     this.child.stderr.on('data', chunk => {
       this.log = (this.log + chunk).slice(-1000);
@@ -41,12 +42,17 @@ export class Exporter {
   }
 
   query<Row = Record<string, string>>(sql: string, ...parameters: string[]): Row[] {
-    return this.database.prepare(sql).all(parameters) as Row[];
+    return this.database.prepare(sql).all(...parameters) as Row[];
   }
 
   /** Runs several queries against the same block. */
   snapshot<T>(read: () => T): T {
-    return this.database.transaction(read)();
+    this.database.exec('BEGIN');
+    try {
+      return read();
+    } finally {
+      this.database.exec('COMMIT');
+    }
   }
 
   lastBlock(): number {

@@ -19,7 +19,13 @@ interface Trade {
 }
 
 export class Finance {
-  constructor(private readonly chain: Chain, private readonly statements: Statements) {}
+  private readonly chain: Chain;
+  private readonly statements: Statements;
+
+  constructor(chain: Chain, statements: Statements) {
+    this.chain = chain;
+    this.statements = statements;
+  }
 
   async openAccounts(): Promise<void> {
     const { buyer, bank, Market } = this.chain.addresses;

@@ -11,9 +11,18 @@ import { plainKey, TransactionError } from './signer.ts';
 export class Operation {
   transactionHash?: Hex;
   isDone = false;
+  private readonly chain: Chain;
+  private readonly key: string;
+  readonly request: unknown;
+  readonly time: number;
 
   /** `time` is that of the first attempt, so that a retry computes the same deadlines and thus the same transaction. */
-  constructor(private readonly chain: Chain, private readonly key: string, readonly request: unknown, readonly time: number) {}
+  constructor(chain: Chain, key: string, request: unknown, time: number) {
+    this.chain = chain;
+    this.key = key;
+    this.request = request;
+    this.time = time;
+  }
 
   /** Sends the operation's transaction, or a preparatory one if `step` names it. */
   async send(party: Party, name: ContractName, functionName: string, args: unknown[], step?: string): Promise<TransactionReceipt> {
@@ -25,8 +34,11 @@ export class Operation {
 
 export class Operations {
   private readonly byKey = new Map<string, Operation>();
+  private readonly chain: Chain;
 
-  constructor(private readonly chain: Chain) {}
+  constructor(chain: Chain) {
+    this.chain = chain;
+  }
 
   /** Runs `work`, unless it has already succeeded for this key. Run one operation at a time. */
   async run(header: string = randomUUID(), request: unknown, work: (operation: Operation) => Promise<void>): Promise<void> {

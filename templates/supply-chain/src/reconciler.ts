@@ -31,8 +31,14 @@ interface Summary {
 
 export class Reconciler {
   private readonly byDay = new Map<string, Reconciliation>();
+  private readonly directory: string;
+  private readonly statements: Statements;
+  private openDay: string;
 
-  constructor(private readonly directory: string, private readonly statements: Statements, private openDay: string) {
+  constructor(directory: string, statements: Statements, openDay: string) {
+    this.directory = directory;
+    this.statements = statements;
+    this.openDay = openDay;
     mkdirSync(join(directory, 'reports'), { recursive: true });
     copyFileSync('config/rules.ini', join(directory, 'rules.ini'));
   }

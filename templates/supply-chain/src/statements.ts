@@ -15,7 +15,10 @@ export interface Booking {
 }
 
 export class Statements {
-  constructor(private readonly directory: string) {
+  private readonly directory: string;
+
+  constructor(directory: string) {
+    this.directory = directory;
     mkdirSync(directory, { recursive: true });
   }
 

@@ -30,15 +30,18 @@ export function plainKey(key: string): string {
 
 /** `statusCode` is an HTTP status. From 500, the outcome is unknown. Repeating with the same key is always safe. */
 export class TransactionError extends Error {
-  constructor(
-    readonly statusCode: number,
-    message: string,
-    readonly idempotencyKey: string,
-    readonly transactionHash?: Hex,
-    /** What the contract returned, if it reverted. */
-    readonly revertData?: Hex,
-  ) {
+  readonly statusCode: number;
+  readonly idempotencyKey: string;
+  readonly transactionHash?: Hex;
+  /** What the contract returned, if it reverted. */
+  readonly revertData?: Hex;
+
+  constructor(statusCode: number, message: string, idempotencyKey: string, transactionHash?: Hex, revertData?: Hex) {
     super(message);
+    this.statusCode = statusCode;
+    this.idempotencyKey = idempotencyKey;
+    this.transactionHash = transactionHash;
+    this.revertData = revertData;
   }
 }
 
@@ -97,7 +100,13 @@ async function startSigner(directory: string, privateKey?: string): Promise<stri
 
 /** One account of a signer. */
 export class Signer {
-  private constructor(readonly url: string, readonly address: Hex) {}
+  readonly url: string;
+  readonly address: Hex;
+
+  private constructor(url: string, address: Hex) {
+    this.url = url;
+    this.address = address;
+  }
 
   /**
    * Starts a signer that keeps its outbox in `directory`. Without `privateKey`, it uses the running signer at
