@@ -25,7 +25,7 @@ const kPages = [
   { file: 'README.md' },
   { file: 'README.zh.md' },
   { file: 'docs/getting-started.md' },
-  { file: 'docs/develop/quickstart-ethereum.md', quotes: 'ethereum/hardhat.config.cjs', check: checkCompiledGreeter },
+  { file: 'docs/develop/quickstart-ethereum.md', quotes: 'ethereum/hardhat.config.js', check: checkCompiledGreeter },
   { file: 'docs/develop/quickstart-fisco-bcos.md', quotes: 'fisco-bcos/config.toml', needsMaven: true },
   { file: 'docs/develop/quickstart-fabric.md' },
   { file: 'docs/develop/compile.md' },

@@ -4,14 +4,14 @@
 import hardhat from 'hardhat';
 import { createWalletClient, custom, defineChain, parseEventLogs, publicActions } from 'viem';
 
-const { name, config, provider } = hardhat.network;
+const { networkName, networkConfig, provider } = await hardhat.network.create();
 const chain = defineChain({
-  id: config.chainId,
-  name,
+  id: networkConfig.chainId,
+  name: networkName,
   nativeCurrency: { name: 'Coin', symbol: 'COIN', decimals: 18 },
-  rpcUrls: { default: { http: [config.url] } },
+  rpcUrls: { default: { http: [await networkConfig.url.getUrl()] } },
 });
-// Hardhat's provider signs with the accounts in hardhat.config.cjs.
+// Hardhat's provider signs with the accounts in hardhat.config.js.
 const [account] = await provider.request({ method: 'eth_accounts' });
 const transport = custom(provider);
 const client = createWalletClient({ account, chain, transport, pollingInterval: 100 }).extend(publicActions);
