@@ -6,7 +6,6 @@ package main
 // The checks of TiKV's raftstore. A failure is returned in a response's region_error.
 
 import (
-	"encoding/binary"
 	"fmt"
 
 	"github.com/pingcap/kvproto/pkg/errorpb"
@@ -89,12 +88,11 @@ func notLeader(r *region, hint *metapb.Peer) *errorpb.Error {
 	}
 }
 
-// mismatchPeerID encodes the field mismatch_peer_id (20) itself, because this version of kvproto lacks it.
 func mismatchPeerID(sent, own uint64) *errorpb.Error {
-	ids := binary.AppendUvarint([]byte{1 << 3}, sent)
-	ids = binary.AppendUvarint(append(ids, 2<<3), own)
-	field := append(binary.AppendUvarint(nil, 20<<3|2), byte(len(ids)))
-	return &errorpb.Error{Message: fmt.Sprintf("mismatch peer id %d != %d", sent, own), XXX_unrecognized: append(field, ids...)}
+	return &errorpb.Error{
+		Message:        fmt.Sprintf("mismatch peer id %d != %d", sent, own),
+		MismatchPeerId: &errorpb.MismatchPeerId{RequestPeerId: sent, StorePeerId: own},
+	}
 }
 
 // epochNotMatchLocked lists the region and, nearest first, the left neighbours that may have been split from it.

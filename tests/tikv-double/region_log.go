@@ -66,7 +66,7 @@ func readSplitsFile(dir string) ([][]byte, bool) {
 	}
 	must(err)
 	var keys [][]byte
-	for _, line := range strings.Fields(string(content)) {
+	for line := range strings.FieldsSeq(string(content)) {
 		key, err := hex.DecodeString(line)
 		must(err)
 		keys = append(keys, key)

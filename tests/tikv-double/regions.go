@@ -54,7 +54,7 @@ func (r *region) peer(store int) *metapb.Peer {
 func (r *region) meta(stores int) *metapb.Region {
 	epoch := &metapb.RegionEpoch{ConfVer: r.ConfVer, Version: r.Version}
 	meta := &metapb.Region{Id: r.ID, StartKey: r.Start, EndKey: r.End, RegionEpoch: epoch}
-	for store := 0; store < stores; store++ {
+	for store := range stores {
 		meta.Peers = append(meta.Peers, r.peer(store))
 	}
 	return meta
