@@ -80,7 +80,7 @@ def sources_covering(root: pathlib.Path, changed: set[str], sources: list[str]) 
     """Returns the changed sources and, for each changed header, at least one source that includes it."""
     chosen = [name for name in sources if name in changed]
     for header in sorted(name for name in changed if name.endswith(".hpp")):
-        nearest_first = sorted(sources, key=lambda name: -len(os.path.commonprefix([name, header])))
+        nearest_first = sorted(sources, key=lambda name: -len(os.path.commonpath([name, header])))
         includers = (name for name in chosen + nearest_first if root / header in included_by(root / name, root))
         if (includer := next(includers, None)) and includer not in chosen:
             chosen.append(includer)

@@ -68,18 +68,18 @@ class Unit:
     namespaces: frozenset[str]
     aliases: set[tuple[str, str]]   # A type alias may be repeated.
 
-    def affects(self, other: "Unit") -> bool:
+    def affects(self, other: Unit) -> bool:
         local = self.local - {name for name, _ in self.aliases & other.aliases}
         scopes = tuple(self.namespaces) or ("",)
         return bool(local & other.used) or any(
             local & declared_by(header) and any(inner.startswith(scopes) for inner in namespaces_of(header))
             for header in other.headers - self.headers)
 
-    def accepts(self, other: "Unit") -> bool:
+    def accepts(self, other: Unit) -> bool:
         fits = self.size + other.size <= UNIT_BYTES_MAX and self.settings == other.settings
         return fits and not self.affects(other) and not other.affects(self)
 
-    def add(self, other: "Unit") -> None:
+    def add(self, other: Unit) -> None:
         self.sources += other.sources
         self.size += other.size
         self.local |= other.local

@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: Apache-2.0
 # Copyright the Hanse authors
-"""web3.py 7: accounts, transactions, contracts, events, failures, filters, subscriptions. One line of JSON a fact.
+"""web3.py 8: accounts, transactions, contracts, events, failures, filters, subscriptions. One line of JSON a fact.
 
 web3py.py URL CONTRACTS.json
 """
