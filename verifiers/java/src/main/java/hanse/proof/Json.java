@@ -4,12 +4,6 @@ package hanse.proof;
 
 import static hanse.proof.ProofException.Rule.FILE;
 
-import com.fasterxml.jackson.core.JsonFactory;
-import com.fasterxml.jackson.core.JsonParser;
-import com.fasterxml.jackson.core.JsonToken;
-import com.fasterxml.jackson.core.StreamReadConstraints;
-import com.fasterxml.jackson.core.StreamReadFeature;
-import java.io.IOException;
 import java.math.BigInteger;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -17,13 +11,20 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import tools.jackson.core.JacksonException;
+import tools.jackson.core.JsonParser;
+import tools.jackson.core.JsonToken;
+import tools.jackson.core.ObjectReadContext;
+import tools.jackson.core.StreamReadConstraints;
+import tools.jackson.core.StreamReadFeature;
+import tools.jackson.core.json.JsonFactory;
 
 /** A value of a proof's file (docs/reference/proof-format.md). Each accessor refuses a value of another form. */
 final class Json {
   private static final int FILE_SIZE_MAX = 128 << 20, VALUES_MAX = 2_000_000, DEPTH_MAX = 6;
   private static final JsonFactory FACTORY = JsonFactory.builder()
       .enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION) // Two readers might believe different ones of two members.
-      .disable(JsonFactory.Feature.CANONICALIZE_FIELD_NAMES) // A stranger's names must not stay in a shared table.
+      .disable(JsonFactory.Feature.CANONICALIZE_PROPERTY_NAMES) // A stranger's names must not stay in a shared table.
       .streamReadConstraints(StreamReadConstraints.builder().maxNestingDepth(DEPTH_MAX).maxStringLength(FILE_SIZE_MAX).build())
       .build();
 
@@ -34,17 +35,17 @@ final class Json {
 
   static Json parse(String file) throws ProofException {
     FILE.require(file.length() <= FILE_SIZE_MAX, "the proof exceeds 128 MiB");
-    try (JsonParser parser = FACTORY.createParser(file.startsWith("\ufeff") ? file.substring(1) : file)) {
+    try (JsonParser parser = FACTORY.createParser(ObjectReadContext.empty(), file.startsWith("\ufeff") ? file.substring(1) : file)) {
       FILE.require(parser.nextToken() != null, "the proof is empty");
       Json value = new Json(parser, new int[] {VALUES_MAX});
       FILE.require(parser.nextToken() == null, "unexpected data after the proof");
       return value;
-    } catch (IOException error) {
+    } catch (JacksonException error) {
       throw new ProofException(FILE, "JSON is invalid, nested too deeply or has a duplicate field");
     }
   }
 
-  private Json(JsonParser parser, int[] valuesLeft) throws IOException, ProofException {
+  private Json(JsonParser parser, int[] valuesLeft) throws ProofException {
     FILE.require(valuesLeft[0]-- > 0, "the proof has more than two million JSON values");
     token = parser.currentToken();
     if (token == JsonToken.START_ARRAY) {
@@ -58,7 +59,7 @@ final class Json {
         members.put(name, new Json(parser, valuesLeft));
       }
     } else {
-      text = parser.getText();
+      text = parser.getString();
     }
   }
 

@@ -6,9 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import com.fasterxml.jackson.databind.node.TextNode;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
@@ -18,12 +15,15 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bouncycastle.util.encoders.Hex;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
+import tools.jackson.databind.node.StringNode;
 
 /** Seeded mutations: {@code -Dseed=N -Drounds=N}. Any exception but ProofException fails a test. */
 class MutationTest {
   private static final long SEED = Long.getLong("seed", 1);
   private static final int ROUNDS = Integer.getInteger("rounds", 3000);
-  private static final JsonNode ZERO_WORD = TextNode.valueOf(Bytes.hex(new byte[32]));
+  private static final JsonNode ZERO_WORD = StringNode.valueOf(Bytes.hex(new byte[32]));
 
   private final Random random = new Random(SEED);
   private final List<JsonNode> good = Vectors.all("good").collect(Collectors.toList());
@@ -106,7 +106,7 @@ class MutationTest {
   }
 
   private static byte[] bytes(JsonNode hex) {
-    return Hex.decode(hex.asText().substring(2));
+    return Hex.decode(hex.asString().substring(2));
   }
 
   private static byte[] leaf(String name, String member) throws ProofException {

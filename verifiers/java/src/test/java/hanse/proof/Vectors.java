@@ -2,49 +2,38 @@
 // Copyright the Hanse authors
 package hanse.proof;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.File;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.util.List;
 import java.util.stream.Stream;
-import java.util.stream.StreamSupport;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** The vectors that all verifiers share, and facts in the form that they have there. */
 final class Vectors {
   static final ObjectMapper JSON = new ObjectMapper();
-  private static final JsonNode ALL = load();
+  private static final JsonNode ALL = JSON.readTree(new File("../../tests/proofs/vectors.json"));
 
   private Vectors() {}
 
-  private static JsonNode load() {
-    try {
-      return JSON.readTree(new File("../../tests/proofs/vectors.json"));
-    } catch (IOException error) {
-      throw new UncheckedIOException(error);
-    }
-  }
-
   static Stream<JsonNode> all(String goodOrBad) {
-    return StreamSupport.stream(ALL.get(goodOrBad).spliterator(), false);
+    return ALL.get(goodOrBad).valueStream();
   }
 
   static JsonNode good(String name) {
-    return all("good").filter(vector -> vector.get("name").asText().equals(name)).findFirst().orElseThrow().deepCopy();
+    return all("good").filter(vector -> vector.get("name").asString().equals(name)).findFirst().orElseThrow().deepCopy();
   }
 
   static String genesis(JsonNode vector) {
-    return ALL.get("geneses").get(vector.get("genesis").asInt()).asText();
+    return ALL.get("geneses").get(vector.get("genesis").asInt()).asString();
   }
 
   static Facts verify(JsonNode vector) throws ProofException {
     return Verifier.verify(genesis(vector), vector.get("proof").toString());
   }
 
-  static JsonNode toJson(Facts facts) throws IOException {
+  static JsonNode toJson(Facts facts) {
     ObjectNode out = JSON.createObjectNode().put("fingerprint", facts.fingerprint)
         .put("chain", facts.chain).put("group", facts.group).put("epoch", facts.epoch);
     Facts.Block block = facts.block;

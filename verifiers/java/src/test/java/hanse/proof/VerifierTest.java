@@ -7,9 +7,6 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import hanse.proof.ProofException.Rule;
 import java.math.BigInteger;
 import java.util.List;
@@ -20,6 +17,9 @@ import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.function.Executable;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.ObjectNode;
 
 class VerifierTest {
   private final JsonNode block = Vectors.good("block");
@@ -31,14 +31,14 @@ class VerifierTest {
 
   @TestFactory
   Stream<DynamicTest> aGoodProofGivesItsFacts() {
-    return Vectors.all("good").map(vector -> dynamicTest(vector.get("name").asText(),
-        () -> assertEquals(vector.get("facts"), Vectors.toJson(Vectors.verify(vector)), vector.get("name").asText())));
+    return Vectors.all("good").map(vector -> dynamicTest(vector.get("name").asString(),
+        () -> assertEquals(vector.get("facts"), Vectors.toJson(Vectors.verify(vector)), vector.get("name").asString())));
   }
 
   @TestFactory
   Stream<DynamicTest> aBadProofIsRefused() {
-    return Vectors.all("bad").map(vector -> dynamicTest(vector.get("name").asText(),
-        () -> assertThrows(ProofException.class, () -> Vectors.verify(vector), vector.get("name").asText())));
+    return Vectors.all("bad").map(vector -> dynamicTest(vector.get("name").asString(),
+        () -> assertThrows(ProofException.class, () -> Vectors.verify(vector), vector.get("name").asString())));
   }
 
   @Test
@@ -72,7 +72,7 @@ class VerifierTest {
   @Test
   void theMirrorImageOfASignatureIsRefused() {
     ObjectNode one = (ObjectNode) block.at("/proof/block/signatures/0");
-    String low = one.get("signature").asText();
+    String low = one.get("signature").asString();
     BigInteger high = CustomNamedCurves.getByName("secp256k1").getN().subtract(new BigInteger(low.substring(66, 130), 16));
     one.put("signature", low.substring(0, 66) + high.toString(16) + (low.endsWith("00") ? "01" : "00"));
     assertBreaks(Rule.SIGNATURES, () -> Vectors.verify(block));
