@@ -3,9 +3,6 @@
 
 import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.sun.source.util.JavacTask;
 import java.io.IOException;
 import java.lang.reflect.Field;
@@ -26,6 +23,9 @@ import javax.tools.ToolProvider;
 import org.fisco.bcos.codegen.v3.wrapper.ContractWrapper;
 import org.slf4j.LoggerFactory;
 import org.springframework.util.FileSystemUtils;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * The build step for contracts/. It compiles for both crypto suites, then writes typed wrappers to OUTPUT/java and
@@ -127,7 +127,7 @@ public final class Generate {
         for (JsonNode entry : abi) {
             renameReserved(entry.path("inputs"));
             renameReserved(entry.path("outputs"));
-            String type = entry.path("type").asText();
+            String type = entry.path("type").asString("");
             if (type.equals("constructor")) {
                 accepted.add(entry);
             } else if (type.equals("function") || type.equals("event")) {
@@ -146,7 +146,7 @@ public final class Generate {
 
     private static void renameReserved(JsonNode parameters) {
         for (JsonNode parameter : parameters) {
-            String name = parameter.path("name").asText();
+            String name = parameter.path("name").asString("");
             if (SourceVersion.isKeyword(name) || RESERVED.contains(name)) {
                 ((ObjectNode) parameter).put("name", name + "_");
             }
@@ -162,9 +162,9 @@ public final class Generate {
         if (members.size() == 1) {
             JsonNode member = members.get(0);
             List<String> types = new ArrayList<>();
-            member.path("inputs").forEach(input -> types.add(input.get("type").asText()));
+            member.path("inputs").forEach(input -> types.add(input.get("type").asString()));
             System.err.printf("warning: the wrapper omits %s.%s(%s), which the generator does not support%n",
-                    name, member.get("name").asText(), String.join(",", types));
+                    name, member.get("name").asString(), String.join(",", types));
             return;
         }
         int middle = members.size() / 2;
@@ -184,8 +184,8 @@ public final class Generate {
         ((List<?>) generatorField("structsNamedTypeList")).clear();
         String abi = JSON.createArrayNode().addAll(accepted).addAll(members).toString();
         try {
-            new ContractWrapper(false).generateJavaFiles(name, contract.path("standard").asText(),
-                    contract.path("sm").asText(), abi, draft.toString(), PACKAGE, false, 0);
+            new ContractWrapper(false).generateJavaFiles(name, contract.path("standard").asString(""),
+                    contract.path("sm").asString(""), abi, draft.toString(), PACKAGE, false, 0);
         } catch (RuntimeException | ClassNotFoundException unsupported) {
             return false;
         }
@@ -204,10 +204,10 @@ public final class Generate {
      * among several results.
      */
     private static boolean failsAtRunTime(JsonNode member) {
-        if (!member.path("stateMutability").asText().matches("view|pure")) {
+        if (!member.path("stateMutability").asString("").matches("view|pure")) {
             return false;
         }
-        List<String> types = member.path("outputs").valueStream().map(result -> result.get("type").asText()).toList();
+        List<String> types = member.path("outputs").valueStream().map(result -> result.get("type").asString()).toList();
         return types.isEmpty()
                 || types.stream().anyMatch(type -> type.matches(".*\\d]\\[.*"))
                 || (types.size() > 1 && types.contains("tuple"));

@@ -12,20 +12,21 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.boot.resttestclient.autoconfigure.AutoConfigureRestTestClient;
 import org.springframework.boot.test.context.SpringBootTest;
-import org.springframework.boot.test.web.client.TestRestTemplate;
 import org.springframework.boot.test.web.server.LocalServerPort;
-import org.springframework.http.HttpStatus;
+import org.springframework.test.web.servlet.client.RestTestClient;
 
 /** Checks that apply to any set of contracts. */
 @SpringBootTest(webEnvironment = SpringBootTest.WebEnvironment.RANDOM_PORT)
+@AutoConfigureRestTestClient
 class ApiTest {
-    @Autowired TestRestTemplate http;
+    @Autowired RestTestClient http;
     @LocalServerPort int port;
 
     @Test
     void servesAValidOpenApiDescription() {
-        var parsed = new OpenAPIV3Parser().readContents(http.getForObject("/openapi.json", String.class));
+        var parsed = new OpenAPIV3Parser().readContents(get("/openapi.json"));
 
         assertThat(parsed.getMessages()).isEmpty();
         assertThat(parsed.getOpenAPI().getPaths()).isNotEmpty();
@@ -33,12 +34,12 @@ class ApiTest {
 
     @Test
     void servesSwaggerUiWithItsAssets() {
-        String page = http.getForObject("/docs", String.class);
+        String page = get("/docs");
         var assets = Pattern.compile("/webjars/[^\"]+").matcher(page).results().toList();
 
         assertThat(assets).isNotEmpty();
         for (var asset : assets) {
-            assertThat(http.getForEntity(asset.group(), byte[].class).getStatusCode()).isEqualTo(HttpStatus.OK);
+            http.get().uri(asset.group()).exchange().expectStatus().isOk();
         }
     }
 
@@ -61,5 +62,9 @@ class ApiTest {
 
             assertThat(response).startsWith("HTTP/1.1 " + status);
         }
+    }
+
+    private String get(String path) {
+        return http.get().uri(path).exchange().expectStatus().isOk().returnResult(String.class).getResponseBody();
     }
 }

@@ -5,7 +5,6 @@ package app;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import app.contracts.Counter;
-import com.fasterxml.jackson.databind.JsonNode;
 import java.math.BigInteger;
 import java.util.Map;
 import java.util.UUID;
@@ -14,18 +13,20 @@ import org.fisco.bcos.sdk.v3.crypto.keypair.CryptoKeyPair;
 import org.fisco.bcos.sdk.v3.model.TransactionReceiptStatus;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.boot.resttestclient.autoconfigure.AutoConfigureRestTestClient;
 import org.springframework.boot.test.context.SpringBootTest;
-import org.springframework.boot.test.web.client.TestRestTemplate;
 import org.springframework.http.HttpStatus;
-import org.springframework.http.RequestEntity;
-import org.springframework.http.ResponseEntity;
+import org.springframework.test.web.servlet.client.EntityExchangeResult;
+import org.springframework.test.web.servlet.client.RestTestClient;
+import tools.jackson.databind.JsonNode;
 
 /** Uses contracts/Counter.sol, through its generated wrapper and the REST API, against a running chain. */
 @SpringBootTest(webEnvironment = SpringBootTest.WebEnvironment.RANDOM_PORT)
+@AutoConfigureRestTestClient
 class CounterTest {
     @Autowired Client client;
     @Autowired CryptoKeyPair account;
-    @Autowired TestRestTemplate http;
+    @Autowired RestTestClient http;
 
     @Test
     void increasesTheCountAndEmitsAnEvent() throws Exception {
@@ -57,10 +58,11 @@ class CounterTest {
         var repeated = increase(counter.getContractAddress(), "2", key);
         var other = increase(counter.getContractAddress(), "3", key);
 
-        assertThat(first.getStatusCode()).isEqualTo(HttpStatus.OK);
-        assertThat(repeated.getBody()).isEqualTo(first.getBody());
-        assertThat(other.getStatusCode()).isEqualTo(HttpStatus.CONFLICT);
-        assertThat(other.getBody().get("transactionHash")).isEqualTo(first.getBody().get("transactionHash"));
+        assertThat(first.getStatus()).isEqualTo(HttpStatus.OK);
+        assertThat(repeated.getResponseBody()).isEqualTo(first.getResponseBody());
+        assertThat(other.getStatus()).isEqualTo(HttpStatus.CONFLICT);
+        assertThat(other.getResponseBody().get("transactionHash"))
+                .isEqualTo(first.getResponseBody().get("transactionHash"));
         assertThat(counter.count()).isEqualTo(2);
     }
 
@@ -68,14 +70,16 @@ class CounterTest {
     void rejectsAnAddressWithAWrongChecksum() {
         var response = increase("0x70997970C51812dc3A010C7d01b50e0d17dc79C3", "1", UUID.randomUUID().toString());
 
-        assertThat(response.getStatusCode()).isEqualTo(HttpStatus.BAD_REQUEST);
+        assertThat(response.getStatus()).isEqualTo(HttpStatus.BAD_REQUEST);
     }
 
-    private ResponseEntity<JsonNode> increase(String address, String amount, String key) {
-        var request = RequestEntity.post("/api/Counter/" + address + "/increase")
+    private EntityExchangeResult<JsonNode> increase(String address, String amount, String key) {
+        return http.post()
+                .uri("/api/Counter/" + address + "/increase")
                 .header("Content-Type", "application/json")
                 .header("Idempotency-Key", key)
-                .body(Map.of("amount", amount));
-        return http.exchange(request, JsonNode.class);
+                .body(Map.of("amount", amount))
+                .exchange()
+                .returnResult(JsonNode.class);
     }
 }

@@ -8,13 +8,13 @@ import com.esaulpaugh.headlong.abi.Event;
 import com.esaulpaugh.headlong.abi.Function;
 import com.esaulpaugh.headlong.abi.Tuple;
 import com.esaulpaugh.headlong.abi.TupleType;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import org.slf4j.LoggerFactory;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** A compiled contract. Functions are keyed by the last segment of their route. */
 record Artifact(
@@ -32,8 +32,8 @@ record Artifact(
         List<Event<Tuple>> events = new ArrayList<>();
         List<ContractError<Tuple>> errors = new ArrayList<>();
         for (JsonNode entry : abi) {
-            ObjectNode member = entry.deepCopy();
-            if (member.path("constant").asBoolean()) {
+            ObjectNode member = (ObjectNode) entry.deepCopy();
+            if (member.path("constant").asBoolean(false)) {
                 member.put("stateMutability", "view");
             }
             try {
@@ -48,7 +48,7 @@ record Artifact(
             } catch (IllegalArgumentException error) {
                 // The functions of Solidity libraries can have types that are not part of the ABI specification.
                 LoggerFactory.getLogger(Artifact.class)
-                        .warn("Skipping {}.{}: {}", name, member.path("name").asText(), error.getMessage());
+                        .warn("Skipping {}.{}: {}", name, member.path("name").asString(""), error.getMessage());
             }
         }
         return new Artifact(name, abi.toString(), bytecode, constructor, routes(functions), events, errors);

@@ -2,8 +2,6 @@
 // Copyright the Hanse authors
 package app.api;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.util.Collection;
 import java.util.Map;
@@ -13,6 +11,8 @@ import org.fisco.bcos.sdk.v3.model.CryptoType;
 import org.springframework.core.io.ClassPathResource;
 import org.springframework.http.HttpStatus;
 import org.springframework.stereotype.Component;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /** Every contract that the build compiled, with the bytecode for the connected group's crypto suite. */
 @Component
@@ -28,7 +28,7 @@ class Artifacts {
             if (!contract.has(suite)) {
                 throw new IllegalStateException("The contracts were not compiled for this group's suite: " + suite);
             }
-            byName.put(name, Artifact.parse(name, contract.get("abi"), contract.get(suite).asText()));
+            byName.put(name, Artifact.parse(name, contract.get("abi"), contract.get(suite).asString()));
         }
     }
 

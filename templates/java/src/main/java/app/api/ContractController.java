@@ -5,7 +5,6 @@ package app.api;
 import com.esaulpaugh.headlong.abi.Function;
 import com.esaulpaugh.headlong.abi.Tuple;
 import com.esaulpaugh.headlong.abi.TupleType;
-import com.fasterxml.jackson.databind.JsonNode;
 import jakarta.servlet.http.HttpServletRequest;
 import java.nio.ByteBuffer;
 import java.util.LinkedHashMap;
@@ -23,6 +22,7 @@ import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RequestBody;
 import org.springframework.web.bind.annotation.RequestHeader;
 import org.springframework.web.bind.annotation.RestController;
+import tools.jackson.databind.JsonNode;
 
 /** Deploys and calls any compiled contract. Transactions go through the signer, at most once per key. */
 @RestController
@@ -89,7 +89,7 @@ class ContractController {
             var call = client.call(new Transaction(signer.address(), address, data)).getCallResult();
             if (call.getStatus() != 0) {
                 String message = describeFailure(artifact, call.getStatus(), call.getOutput());
-                throw new ApiException(HttpStatus.UNPROCESSABLE_ENTITY, message);
+                throw new ApiException(HttpStatus.UNPROCESSABLE_CONTENT, message);
             }
             return Map.of("result", decodeResult(function.getOutputs(), call.getOutput()));
         }
@@ -106,7 +106,7 @@ class ContractController {
         TransactionReceipt receipt = signer.send(key, to, data, artifact.abi());
         if (receipt.getStatus() != 0) {
             String message = describeFailure(artifact, receipt.getStatus(), receipt.getOutput());
-            throw new ApiException(HttpStatus.UNPROCESSABLE_ENTITY, message, key, receipt.getTransactionHash());
+            throw new ApiException(HttpStatus.UNPROCESSABLE_CONTENT, message, key, receipt.getTransactionHash());
         }
         return receipt;
     }
@@ -138,7 +138,7 @@ class ContractController {
 
     private static Object decodeResult(TupleType<Tuple> type, String output) {
         Tuple values = ContractCodec.decode(type, output).orElseThrow(() -> new ApiException(
-                HttpStatus.UNPROCESSABLE_ENTITY, "the contract did not return " + type.getCanonicalType()));
+                HttpStatus.UNPROCESSABLE_CONTENT, "the contract did not return " + type.getCanonicalType()));
         return type.size() == 1 ? JsonValues.format(type.get(0), values.get(0)) : JsonValues.format(type, values);
     }
 

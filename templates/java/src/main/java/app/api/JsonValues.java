@@ -8,7 +8,6 @@ import com.esaulpaugh.headlong.abi.ArrayType;
 import com.esaulpaugh.headlong.abi.Tuple;
 import com.esaulpaugh.headlong.abi.TupleType;
 import com.esaulpaugh.headlong.abi.UnitType;
-import com.fasterxml.jackson.databind.JsonNode;
 import java.lang.reflect.Array;
 import java.math.BigInteger;
 import java.nio.charset.StandardCharsets;
@@ -23,6 +22,7 @@ import org.fisco.bcos.sdk.v3.crypto.hash.Hash;
 import org.fisco.bcos.sdk.v3.crypto.hash.Keccak256;
 import org.fisco.bcos.sdk.v3.crypto.hash.SM3Hash;
 import org.springframework.http.HttpStatus;
+import tools.jackson.databind.JsonNode;
 
 /** Converts between JSON and the values of headlong, the ABI codec. */
 final class JsonValues {
@@ -105,7 +105,7 @@ final class JsonValues {
         return switch (type.typeCode()) {
             case ABIType.TYPE_CODE_TUPLE -> parseTuple(type.asTupleType(), json, path);
             case ABIType.TYPE_CODE_ARRAY -> parseArray((ArrayType<?, ?, ?>) type, json, path);
-            case ABIType.TYPE_CODE_ADDRESS -> parseAddress(json.asText(), path);
+            case ABIType.TYPE_CODE_ADDRESS -> parseAddress(json.asString(""), path);
             case ABIType.TYPE_CODE_BOOLEAN -> {
                 require(json.isBoolean(), path, "must be true or false");
                 yield json.booleanValue();
@@ -133,13 +133,13 @@ final class JsonValues {
 
     private static Object parseArray(ArrayType<?, ?, ?> type, JsonNode json, String path) {
         if (type.isString()) {
-            require(json.isTextual(), path, "must be a string");
-            return json.asText();
+            require(json.isString(), path, "must be a string");
+            return json.asString();
         }
         int length = type.getLength();
         boolean dynamic = length == ArrayType.DYNAMIC_LENGTH;
         if (type.clazz() == byte[].class) {
-            String hex = json.asText();
+            String hex = json.asString("");
             require(hex.matches("0x\\p{XDigit}*") && hex.length() % 2 == 0, path, "must be 0x followed by hex bytes");
             byte[] bytes = HexFormat.of().parseHex(hex.substring(2));
             require(dynamic || bytes.length == length, path, "must have " + length + " bytes");
@@ -156,9 +156,9 @@ final class JsonValues {
 
     private static BigInteger parseInteger(UnitType<?> type, JsonNode json, String path) {
         boolean safeNumber = json.isIntegralNumber() && json.bigIntegerValue().abs().bitLength() <= SAFE_INTEGER_BITS;
-        boolean decimal = json.isTextual() && json.asText().matches("-?[0-9]{1,78}");
+        boolean decimal = json.isString() && json.asString().matches("-?[0-9]{1,78}");
         require(safeNumber || decimal, path, "must be an integer in a decimal string");
-        var value = new BigInteger(json.asText());
+        var value = new BigInteger(json.asString());
         boolean inRange = value.compareTo(type.minValue()) >= 0 && value.compareTo(type.maxValue()) <= 0;
         require(inRange, path, "is out of range for " + type.getCanonicalType());
         return value;

@@ -3,8 +3,6 @@
 package app.api;
 
 import app.ChainConfiguration.Settings;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -21,6 +19,9 @@ import org.fisco.bcos.sdk.v3.model.TransactionReceiptStatus;
 import org.fisco.bcos.sdk.v3.utils.Numeric;
 import org.springframework.http.HttpStatus;
 import org.springframework.stereotype.Component;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /**
  * Sends transactions through `hanse signer`. The signer stores each transaction before sending it, and resends it until
@@ -30,7 +31,7 @@ import org.springframework.stereotype.Component;
 public class Signer implements AutoCloseable {
     private static final int REVERTED = 3;
     private static final Map<Integer, HttpStatus> STATUS_BY_CODE = Map.of(
-            -32003, HttpStatus.UNPROCESSABLE_ENTITY, // Cancelled or expired; it will never be executed.
+            -32003, HttpStatus.UNPROCESSABLE_CONTENT, // Cancelled or expired; it will never be executed.
             -32004, HttpStatus.CONFLICT, // The key was used with other content.
             -32602, HttpStatus.BAD_REQUEST,
             -32000, HttpStatus.SERVICE_UNAVAILABLE); // The signer is busy, or does not permit the transaction.
@@ -49,7 +50,7 @@ public class Signer implements AutoCloseable {
         this.json = json;
         this.url = settings.signerUrl();
         JsonNode response = request("eth_accounts", List.of());
-        this.address = response.at("/result/0").textValue();
+        this.address = response.at("/result/0").stringValue(null);
         if (address == null) {
             throw new IOException("The signer offers no account: " + response);
         }
@@ -72,27 +73,27 @@ public class Signer implements AutoCloseable {
         JsonNode response;
         try {
             response = request("eth_sendTransaction", List.of(transaction));
-        } catch (IOException error) {
+        } catch (IOException | JacksonException error) {
             throw unknown("the signer did not respond", key, null);
         }
         if (response.hasNonNull("result")) {
-            return readReceipt(key, response.get("result").asText());
+            return readReceipt(key, response.get("result").asString());
         }
         JsonNode error = response.path("error");
-        if (error.path("code").asInt() == REVERTED) {
+        if (error.path("code").asInt(0) == REVERTED) {
             var receipt = new TransactionReceipt();
             receipt.setStatus(TransactionReceiptStatus.RevertInstruction.getCode());
-            receipt.setOutput(error.path("data").asText());
+            receipt.setOutput(error.path("data").asString(""));
             receipt.setTransactionHash(findReverted(key));
             return receipt;
         }
-        HttpStatus status = STATUS_BY_CODE.getOrDefault(error.path("code").asInt(), HttpStatus.GATEWAY_TIMEOUT);
-        String hash = error.at("/data/transactionHash").textValue();
-        if (error.at("/data/status").asText().equals("not_sent")) {
+        HttpStatus status = STATUS_BY_CODE.getOrDefault(error.path("code").asInt(0), HttpStatus.GATEWAY_TIMEOUT);
+        String hash = error.at("/data/transactionHash").stringValue(null);
+        if (error.at("/data/status").asString("").equals("not_sent")) {
             hash = null;
-            status = HttpStatus.UNPROCESSABLE_ENTITY; // For example, it lacked funds.
+            status = HttpStatus.UNPROCESSABLE_CONTENT; // For example, it lacked funds.
         }
-        throw new ApiException(status, error.path("message").asText(), key, hash);
+        throw new ApiException(status, error.path("message").asString(""), key, hash);
     }
 
     /** The signer stops when its standard input closes, which also happens if this process is killed. */
@@ -107,8 +108,9 @@ public class Signer implements AutoCloseable {
     private String findReverted(String key) throws InterruptedException {
         try {
             JsonNode payment = request("hanse_getPayment", List.of(address, key)).path("result");
-            return payment.path("status").asText().equals("reverted") ? payment.get("transactionHash").asText() : null;
-        } catch (IOException error) {
+            boolean reverted = payment.path("status").asString("").equals("reverted");
+            return reverted ? payment.get("transactionHash").asString() : null;
+        } catch (IOException | JacksonException error) {
             return null;
         }
     }
@@ -151,7 +153,7 @@ public class Signer implements AutoCloseable {
             if (line == null) {
                 throw new IOException("hanse signer did not start; see its message above");
             }
-            url = json.readTree(line).get("url").asText();
+            url = json.readTree(line).get("url").asString();
         }
         return URI.create(url);
     }
