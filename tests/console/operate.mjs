@@ -191,7 +191,7 @@ async function withSmallDisk(chain, body) {
   });
 }
 
-export const run = () => withChain({ funded: false, args: ['--console', 'admin'] }, chain => withSmallDisk(chain, hasSmallDisk => withBrowser(async newTab => {
+export const run = () => withChain({ funded: false, args: ['--fisco-permissions', '--console', 'admin'] }, chain => withSmallDisk(chain, hasSmallDisk => withBrowser(async newTab => {
   chain.start();
   const page = await newTab();
   await page.goto(chain.console(0));
