@@ -34,7 +34,10 @@ async function rolesHold(url, hanse) {
   assert.equal(await statusWith({}), 200);
   for (const headers of [{ host: 'evil.example' }, { origin: 'http://evil.example' }, { 'sec-fetch-site': 'cross-site' }, { 'x-forwarded-for': '192.0.2.1' }, bearer('guessed')])
     assert.equal(await statusWith(headers), 401, JSON.stringify(headers));
-  for (const path of ['metrics', 'healthz', 'readyz', 'problems']) assert.equal((await get(`${url}/${path}`, { headers: { host: 'monitor.example' } })).status, 200);
+  for (const [path, statusForUnlistedHost] of Object.entries({ metrics: 403, problems: 403, healthz: 200, readyz: 200 })) {
+    assert.equal((await get(`${url}/${path}`)).status, 200, path);
+    assert.equal((await get(`${url}/${path}`, { headers: { host: 'monitor.example' } })).status, statusForUnlistedHost, path);
+  }
   assert.match((await get(url)).headers['content-security-policy'], /^default-src 'none'; script-src 'self' 'wasm-unsafe-eval';/);
   assert.equal((await get(url, { path: '/solc/../../node.key' })).status, 404);
   assert.equal((await get(`${url}/api/v1/login?name=a&password=b`)).status, 405);
