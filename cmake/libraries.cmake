@@ -3,7 +3,7 @@
 # Every outside library, by its Debian 12 package name (`./dev setup` installs them).
 find_package(PkgConfig REQUIRED)
 find_package(Threads REQUIRED)
-find_package(Python3 REQUIRED COMPONENTS Interpreter)   # python3
+find_package(Python3 3.15 REQUIRED COMPONENTS Interpreter)
 # Bypass slow wrapper scripts such as pyenv's.
 execute_process(COMMAND ${Python3_EXECUTABLE} -c "import sys; print(sys.executable, end='')"
                 OUTPUT_VARIABLE Python3_EXECUTABLE COMMAND_ERROR_IS_FATAL ANY)

@@ -2,6 +2,7 @@
 # Copyright the Hanse authors
 # Rebuilds the outputs that a system update has made stale. Ninja updates CMake's inputs before any other target, so the
 # check (cmake/stale) runs as the command that generates one of those inputs.
+set(CMAKE_LINK_DEPENDS_USE_LINKER OFF)   # CMake's own file would replace this one, and Ninja deletes it.
 add_link_options(LINKER:--dependency-file=$<TARGET_PROPERTY:NAME>.link.d)
 
 set(stale_stamp ${CMAKE_BINARY_DIR}/system.stamp)

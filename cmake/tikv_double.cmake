@@ -15,7 +15,7 @@ if(GO)
   add_dependencies(storage_kv_test tikv-double)
   add_dependencies(storage_ledger_test tikv-double)
 else()
-  add_custom_target(tikv-double COMMAND ${CMAKE_COMMAND} -E echo "tikv-double needs Go: apt install golang-go"
+  add_custom_target(tikv-double COMMAND ${CMAKE_COMMAND} -E echo "tikv-double needs Go 1.27"
                     COMMAND ${CMAKE_COMMAND} -E false)
 endif()
 

@@ -98,7 +98,11 @@ def libraries(machine: Machine) -> dict[str, pathlib.Path]:
     found = re.findall(r"(\S+) => /(\S+)", output_of(*machine.ldd, machine.program))
     if LIBCURL not in dict(found):
         raise RuntimeError(f"{LIBCURL} for {machine.name} is missing; install libcurl4")
-    return {name: (machine.root / file).resolve() for name, file in found if not OF_GLIBC.match(name)}
+    files = {name: (machine.root / file).resolve() for name, file in found if not OF_GLIBC.match(name)}
+    if machine == THIS:   # Installing GCC can redirect Debian's link to a newer copy, which no package owns.
+        [own] = re.findall(r"^/usr/lib/\S+/libstdc\+\+\.so\.6\.[\d.]+$", output_of("dpkg", "-L", "libstdc++6"), re.M)
+        files["libstdc++.so.6"] = pathlib.Path(own)
+    return files
 
 
 def owners_of(patterns: Iterable[str]) -> set[str]:

@@ -10,7 +10,7 @@
 
 namespace hanse::sim {
 
-using Names = std::array<std::string_view, 10>;
+using Names = std::array<std::string_view, 11>;
 
 template <class Struct>
 inline constexpr Names kFieldNames = Struct::has_no_names;   // add the new struct below
@@ -34,8 +34,8 @@ template <> inline constexpr Names kFieldNames<pbft::SignedClaimList> = {"node",
 template <> inline constexpr Names kFieldNames<pbft::NewView> = {"epoch", "view", "lists", "decided_proof", "proofs"};
 template <>
 inline constexpr Names kFieldNames<group::SyncStatus> = {
-    "number",         "header",     "epoch", "view", "clock_ms", "silent", "first_whole", "supported_features",
-    "recovery_block", "is_starting"};
+    "number",         "header",      "epoch", "view", "clock_ms", "silent", "first_whole", "supported_features",
+    "recovery_block", "is_starting", "voted"};
 template <> inline constexpr Names kFieldNames<group::BlockRequest> = {"first", "count"};
 template <> inline constexpr Names kFieldNames<group::BlockReply> = {"blocks"};
 template <> inline constexpr Names kFieldNames<group::ProposalRequest> = {"proposal"};

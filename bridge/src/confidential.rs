@@ -1,18 +1,18 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
 //! The functions of `hanse_confidential.h`.
-use bytemuck::{bytes_of, Pod};
+use bytemuck::{Pod, bytes_of};
 use curve25519_dalek::traits::{MultiscalarMul, VartimeMultiscalarMul};
-use curve25519_dalek::{ristretto::CompressedRistretto, RistrettoPoint, Scalar};
+use curve25519_dalek::{RistrettoPoint, Scalar, ristretto::CompressedRistretto};
 use solana_zk_elgamal_proof_interface::proof_data::{
     BatchedGroupedCiphertext2HandlesValidityProofData, BatchedGroupedCiphertext3HandlesValidityProofData,
-    BatchedRangeProofU128Data, BatchedRangeProofU64Data, ZeroCiphertextProofData,
+    BatchedRangeProofU64Data, BatchedRangeProofU128Data, ZeroCiphertextProofData,
 };
 use solana_zk_sdk::encryption::elgamal::{ElGamalCiphertext, ElGamalKeypair, ElGamalPubkey, ElGamalSecretKey};
 use solana_zk_sdk::encryption::grouped_elgamal::GroupedElGamal;
 use solana_zk_sdk::encryption::pedersen::{Pedersen, PedersenOpening};
 use solana_zk_sdk::zk_elgamal_proof_program::{self as program, VerifyZkProof};
-use std::panic::{catch_unwind, AssertUnwindSafe};
+use std::panic::{AssertUnwindSafe, catch_unwind};
 use std::slice::{from_raw_parts, from_raw_parts_mut};
 use zeroize::Zeroizing;
 
@@ -25,11 +25,7 @@ fn guarded(work: impl FnOnce() -> Option<()>) -> i32 {
 }
 
 unsafe fn list<'a, T>(first: *const T, count: usize) -> &'a [T] {
-    if count == 0 {
-        &[]
-    } else {
-        from_raw_parts(first, count)
-    }
+    if count == 0 { &[] } else { from_raw_parts(first, count) }
 }
 
 fn copy_exactly(from: &[u8], to: &mut [u8]) -> Option<()> {

@@ -7,9 +7,9 @@
 //! path stops in front of the instruction and revm runs it, so revm alone decides failures, memory expansion and
 //! everything that differs between the forks since Shanghai. Runs that trace instructions bypass this file;
 //! `src/computing/vm/fast_path_test.cpp` compares the two.
-use revm::bytecode::{opcode::*, JumpTable};
-use revm::interpreter::instructions::{gas_table, i256::i256_cmp, GasTable};
-use revm::interpreter::{interpreter_types::Jumps, Interpreter, STACK_LIMIT};
+use revm::bytecode::{JumpTable, opcode::*};
+use revm::interpreter::instructions::{GasTable, gas_table, i256::i256_cmp};
+use revm::interpreter::{Interpreter, STACK_LIMIT, interpreter_types::Jumps};
 use revm::primitives::U256;
 
 const COSTS: GasTable = gas_table();

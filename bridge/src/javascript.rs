@@ -10,7 +10,7 @@ use rquickjs::function::Rest;
 use rquickjs::{
     CString, Coerced, Context, Ctx, Exception, Function, Object, Persistent, Result, Runtime, TypedArray, Value,
 };
-use std::panic::{catch_unwind, AssertUnwindSafe};
+use std::panic::{AssertUnwindSafe, catch_unwind};
 
 const NOTHING: i32 = 0;
 const NUMBER: i32 = 1;

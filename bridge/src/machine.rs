@@ -7,11 +7,11 @@ use core::ptr::null;
 use revm::context::{ContextTr, Evm, LocalContextTr};
 use revm::context_interface::journaled_state::JournalCheckpoint;
 use revm::context_interface::result::{EVMError, ExecutionResult, HaltReason, InvalidTransaction};
-use revm::handler::{instructions::EthInstructions, EthFrame, EthPrecompiles, FrameInitOrResult, PrecompileProvider};
+use revm::handler::{EthFrame, EthPrecompiles, FrameInitOrResult, PrecompileProvider, instructions::EthInstructions};
 use revm::interpreter::{
-    interpreter::EthInterpreter, CallInputs, Gas, GasTracker, InitialAndFloorGas, InstructionResult, InterpreterResult,
+    CallInputs, Gas, GasTracker, InitialAndFloorGas, InstructionResult, InterpreterResult, interpreter::EthInterpreter,
 };
-use revm::primitives::{hardfork::SpecId, Address, AddressSet, Bytes};
+use revm::primitives::{Address, AddressSet, Bytes, hardfork::SpecId};
 
 pub type Engine = Evm<Ctx, (), EthInstructions<EthInterpreter, Ctx>, Precompiles, EthFrame<EthInterpreter>>;
 pub type Fault = EVMError<HostFault, InvalidTransaction>;

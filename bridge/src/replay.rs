@@ -1,21 +1,21 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
 //! The functions of `hanse_replay.h`, whose structs are mirrored here field by field.
-use crate::abi::{slice, AccessEntry, Authorization};
+use crate::abi::{AccessEntry, Authorization, slice};
 use crate::journal::HostFault;
 use crate::vm::{access_list, authorizations};
 use revm::bytecode::opcode::{COINBASE, SSTORE};
 use revm::context::{BlockEnv, ContextTr, TxEnv};
-use revm::context_interface::block::{calc_blob_gasprice, BlobExcessGasAndPrice};
+use revm::context_interface::block::{BlobExcessGasAndPrice, calc_blob_gasprice};
 use revm::context_interface::{either::Either, result::ExecutionResult};
 use revm::handler::{MainnetContext, MainnetEvm};
 use revm::interpreter::interpreter::EthInterpreter;
 use revm::interpreter::{Host, Instruction, InstructionContext, InstructionResult};
-use revm::primitives::{hardfork::SpecId, Address, B256Map, Bytes, TxKind, B256, U256};
+use revm::primitives::{Address, B256, B256Map, Bytes, TxKind, U256, hardfork::SpecId};
 use revm::state::{AccountInfo, Bytecode, EvmState};
 use revm::{Database, ExecuteEvm, MainBuilder, SystemCallEvm};
 use std::ffi::c_void;
-use std::panic::{catch_unwind, AssertUnwindSafe};
+use std::panic::{AssertUnwindSafe, catch_unwind};
 
 const TRANSACTION: u8 = 0;
 const QUERY: u8 = 2;

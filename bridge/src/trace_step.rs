@@ -4,9 +4,9 @@
 use crate::abi::{HostRef, Instruction};
 use revm::context_interface::result::HaltReason;
 use revm::interpreter::{
+    FrameInput, InstructionResult, Interpreter, InterpreterAction, SuccessOrHalt,
     interpreter::EthInterpreter,
     interpreter_types::{Jumps, LoopControl, ReturnData},
-    FrameInput, InstructionResult, Interpreter, InterpreterAction, SuccessOrHalt,
 };
 use revm::primitives::U256;
 

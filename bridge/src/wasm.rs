@@ -12,7 +12,7 @@ pub mod scope;
 mod stylus;
 
 use crate::abi::Outcome;
-pub use code::{interface_of, is_init_code, unanalysed_bytecode, INIT_CODE_SIZE_MAX};
+pub use code::{INIT_CODE_SIZE_MAX, interface_of, is_init_code, unanalysed_bytecode};
 pub use contract::Contract;
 use hanse_wasm::Interface;
 pub use host::{Exit, Halt, Host, Operation, Subject};

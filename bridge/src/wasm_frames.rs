@@ -3,7 +3,7 @@
 //! Runs WebAssembly contracts inside revm's frames. revm enters and leaves such a frame like any other, so value
 //! transfers, checkpoints, the depth limit and permissions are shared with EVM code. Only the interpreter is replaced.
 use crate::machine::{Fault, Pause, Vm};
-use crate::wasm::{interface_of, is_init_code, scope, Contract, Conversion, Exit, Host, Operation, Subject};
+use crate::wasm::{Contract, Conversion, Exit, Host, Operation, Subject, interface_of, is_init_code, scope};
 use hanse_wasm::Interface;
 use revm::context::{ContextTr, JournalTr};
 use revm::handler::{EvmTr, FrameResult, ItemOrResult};

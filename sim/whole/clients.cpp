@@ -345,7 +345,7 @@ Transaction Clients::transfer_of(const Client& client, std::uint64_t nonce, std:
   tx.gas_limit = 100'000;
   tx.gas_price = tx.max_priority_fee = world_.plan().config.gas_price;
   if (tx.kind == TransactionKind::native) {
-    tx.type = 1;
+    tx.type = 2;
     tx.nonce_text = fmt::format("{} of {}", nonce, client.number);
     tx.block_limit = block_limit();
   } else {

@@ -7,7 +7,6 @@ import { accept, accounts, rpc } from './harness/chain.mjs';
 import { signNative } from './history/native.mjs';
 
 const options = { nodes: 1, funded: false, hasOwnIds: true }, [payer, payee] = accounts;
-const chainIdOf = async (chain, group) => (await rpc(chain.native(0), 'getGroupInfo', group)).chainID;
 const sendWeb3 = async (url, chainId) =>
   rpc(url, 'eth_sendRawTransaction', await payer.signTransaction({ type: 0, chainId, to: payee.address, gasLimit: 21_000 }));
 
@@ -15,9 +14,9 @@ const sendWeb3 = async (url, chainId) =>
 async function start(chain) {
   chain.start();
   const added = chain.json('group', 'new', chain.dir, 'added');
-  const native = await chainIdOf(chain, 'group0');
+  const native = await chain.chainId();
   assert.match(native, /^chain0-[0-9a-f]{12}$/);
-  assert.equal(await chainIdOf(chain, 'added'), native);
+  assert.equal(await chain.chainId('added'), native);
   return { native, web3: [BigInt(await rpc(chain.web3(0), 'eth_chainId')), BigInt(added.web3_chain_id)] };
 }
 

@@ -278,7 +278,7 @@ await accept('client commands on a Pro site', { nodes: 1, form: 'pro', args: ['-
   await checkStandby(chain, token);
 });
 
-await accept('a new chain passes each production check that needs no decision', { form: 'air', funded: false }, async chain => {
+await accept('a new chain passes each production check that needs no decision', { form: 'air', funded: false, hasOwnIds: true }, async chain => {
   const failedChecks = () => {
     const { nodes } = JSON.parse(attempt('doctor', '--production', join(chain.dir, 'node0'), '-o', 'json').output);
     const subjects = nodes[0].findings.map((/** @type {any} */ one) => one.subject);

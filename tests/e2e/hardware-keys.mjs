@@ -149,9 +149,9 @@ async function signerServes(chain, client) {
   writeFileSync(join(folder, 'signer.ini'), readFileSync(join(folder, 'signer.ini'), 'utf8').replace('8700', port));
   const signer = spawn(hanse, ['signer', 'run', folder], { stdio: 'ignore' }), ended = once(signer, 'exit');
   const health = status => until(`the signer's health is ${status}`, WAIT_MS, async () => (await fetch(`${url}/healthz`)).status === status);
-  const limit = await head(chain, 0) + 500;
+  const limit = await head(chain, 0) + 500, chainId = await chain.chainId();
   const sign = async () => (await fetch(url, { method: 'POST', headers: { authorization: `Bearer ${token}`, 'content-type': 'application/json' }, body: JSON.stringify({
-    jsonrpc: '2.0', id: 1, method: 'hanse_signTransaction', params: [{ from: client.address, to: IDENTITY }, 'chain0', 'group0', limit] }) })).json();
+    jsonrpc: '2.0', id: 1, method: 'hanse_signTransaction', params: [{ from: client.address, to: IDENTITY }, chainId, 'group0', limit] }) })).json();
   try {
     await health(200);
     client.device.mode = 'wrong';

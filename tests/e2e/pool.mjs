@@ -27,7 +27,7 @@ async function mined(chain, hash) {
 }
 
 async function sendNative(chain, account, blockLimit) {
-  const order = { blockLimit: blockLimit ?? await head(chain) + 100, nonce: `${now()}`, to: payee.toLowerCase(), input: '0x' };
+  const order = { chain: await chain.chainId(), blockLimit: blockLimit ?? await head(chain) + 100, nonce: `${now()}`, to: payee.toLowerCase(), input: '0x' };
   return rpc(chain.native(0), 'sendTransaction', 'group0', '', signNative(account.signingKey, order).encoded, false);
 }
 
@@ -47,7 +47,7 @@ async function sendVariants(chain) {
   const kDuplicate = [10000, 10004, 10005];
   const { block_number: before } = await agree(chain);
   // The highest valid block limit is the first to get a version 2 identity.
-  const order = { blockLimit: before + 1000, nonce: `variant-${before}`, to: '' };
+  const order = { chain: await chain.chainId(), blockLimit: before + 1000, nonce: `variant-${before}`, to: '' };
   const variants = [
     { input: '0x5b00', abi: '[]' },
     { input: '0x5b005b5d' },

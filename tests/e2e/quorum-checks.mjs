@@ -14,7 +14,7 @@ function expectRejection(...args) {
 
 await accept('quorum checks', { funded: false }, async chain => {
   const dir = i => join(chain.dir, `node${i}`), stranger = ethers.Wallet.createRandom().signingKey.publicKey.slice(4);
-  const status = async () => JSON.parse(await rpc(chain.native(0), 'getConsensusStatus', 'group0', ''));
+  const status = async (node = 0) => JSON.parse(await rpc(chain.native(node), 'getConsensusStatus', 'group0', ''));
   const groupsChangedBy = (...args) => chain.json('node', ...args).groups.map(group => group.id).join();
   chain.run('group', 'new', chain.dir, 'first', '--node', 'node0');
   chain.run('group', 'new', chain.dir, 'second', '--node', 'node1');
@@ -35,7 +35,8 @@ await accept('quorum checks', { funded: false }, async chain => {
   chain.run('chain', 'stop', dir(3));
   loseDisk(chain, 3);
   const { pid } = chain.startNode(3), agree = () => chain.agree(60_000, (_, i) => i < 3);
-  await until('node0 knows that one sealer cannot vote', 60_000, async () => ids.includes((await status()).nonVotingNodeList[0]));
+  for (const node of [0, 1]) // `node demote` asks a node other than the one that it changes.
+    await until(`node${node} knows that one sealer cannot vote`, 60_000, async () => ids.includes((await status(node)).nonVotingNodeList[0]));
   await suspend(pid);
   try {
     expectRejection('committee', 'send', chain.dir, suspension);

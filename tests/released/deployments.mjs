@@ -29,7 +29,7 @@ async function start(chain) {
 // Deploys a contract in each of `count` blocks, and waits until all nodes have them.
 async function addBlocks(chain, group, count) {
   for (let i = 0; i < count; i++) {
-    const fields = { group, blockLimit: await height(chain, group) + 50, nonce: randomUUID(), to: '', input: initCode };
+    const fields = { chain: await chain.chainId(group), group, blockLimit: await height(chain, group) + 50, nonce: randomUUID(), to: '', input: initCode };
     const request = { jsonrpc: '2.0', id: 1, method: 'sendTransaction', params: [group, '', signNative(sender.signingKey, fields).encoded, false] };
     const { text } = await post(chain.native(0), JSON.stringify(request), 60_000);
     assert(JSON.parse(text).result?.status === 0, `a deployment in ${group} failed: ${text}`);

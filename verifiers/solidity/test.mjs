@@ -158,7 +158,9 @@ async function checkOwnChain() {
   const fields = { type: 4, chainId: 20200, nonce: 0, maxFeePerGas: price, authorizationList: [authorization], data: '0x0102', gasLimit: 200_000 };
   const funding = await accounts[1].signTransaction({ ...fields, to: keylessDeployment.sender, value: keylessDeployment.cost });
   for (const raw of [funding, keylessDeployment.raw]) {
-    const { transactionHash: hash } = await receiptOf(await rpc('eth_sendRawTransaction', raw)), sent = ethers.Transaction.from(raw);
+    // The deployment fails, because a development chain has that contract already. Its receipt can still be proved.
+    const hash = await rpc('eth_sendRawTransaction', raw), sent = ethers.Transaction.from(raw);
+    await until('a receipt', 120_000, () => rpc('eth_getTransactionReceipt', hash));
     const proof = await rpc('hanse_getProof', { kind: 'receipt', hash }, 'latest', 0), { fact } = await factsOf(proof.genesis, proof);
     deepStrictEqual([fact.hash, fact.from, fact.value, fact.input], [hash, sent.from.toLowerCase(), String(sent.value), sent.data]);
   }

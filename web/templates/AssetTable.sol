@@ -33,8 +33,7 @@ contract AssetTable {
     ITableManager private constant TABLES = ITableManager(address(0x1002));
 
     address public immutable registrar = msg.sender;
-    // Warning: the table is a separate contract that any account can write to directly, bypassing the checks and
-    // events here. Keep data that must be tamper-proof in contract storage.
+    // Anyone can read the table, but only this contract, which creates it, can write to it.
     ITable public immutable table;
 
     event Added(string id, string name, string holder);

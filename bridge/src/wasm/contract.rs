@@ -2,11 +2,11 @@
 // Copyright the Hanse authors
 //! One call to a WebAssembly contract, or its deployment: loading, instantiation and the loop over host calls.
 use super::guest::Guest;
-use super::host::{Exit, Flow, Host, Operation, OUT_OF_GAS, TOO_DEEP, UNREACHABLE};
+use super::host::{Exit, Flow, Host, OUT_OF_GAS, Operation, TOO_DEEP, UNREACHABLE};
 use super::{code, liquid, scope, stylus};
-use hanse_wasm::{Entry, Import, Instance, Interface, Module, Stop, Trap, HOST_CALL_INK, INK_PER_GAS, PAGE_INK};
+use hanse_wasm::{Entry, HOST_CALL_INK, INK_PER_GAS, Import, Instance, Interface, Module, PAGE_INK, Stop, Trap};
 use revm::interpreter::{CallInput, CallInputs, CallScheme, CreateInputs, Host as _};
-use revm::primitives::{Bytes, B256};
+use revm::primitives::{B256, Bytes};
 use std::convert::Infallible;
 use std::sync::Arc;
 

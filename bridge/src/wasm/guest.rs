@@ -2,7 +2,7 @@
 // Copyright the Hanse authors
 //! An instance as host functions see it: its memory, its output, and the conversion of ink into the frame's gas.
 use super::host::{Exit, Flow, Host};
-use hanse_wasm::{Instance, Stop, HOST_BYTE_INK, INK_PER_GAS};
+use hanse_wasm::{HOST_BYTE_INK, INK_PER_GAS, Instance, Stop};
 use revm::primitives::{Bytes, U256};
 
 pub struct Guest {

@@ -1,13 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
 //! What host functions are built from: the frame's gas, single EVM instructions, and requests to the C++ side.
-use crate::abi::{slice, Answer, HostRef, WasmRequest};
+use crate::abi::{Answer, HostRef, WasmRequest, slice};
 use crate::journal::Ctx;
 use crate::trace_step;
 use core::ptr::null;
 use revm::bytecode::opcode::POP;
 use revm::handler::instructions::EthInstructions;
-use revm::interpreter::{interpreter::EthInterpreter, Gas, Host as _};
+use revm::interpreter::{Gas, Host as _, interpreter::EthInterpreter};
 use revm::interpreter::{InstructionContext, InstructionResult, Interpreter};
 use revm::primitives::{Address, Bytes, U256};
 

@@ -2,10 +2,10 @@
 // Copyright the Hanse authors
 //! The host functions of FISCO BCOS's Liquid contracts (docs/develop/liquid.md).
 use super::guest::Guest;
-use super::host::{Exit, Flow, Host, Operation, OUT_OF_GAS, TOO_DEEP};
+use super::host::{Exit, Flow, Host, OUT_OF_GAS, Operation, TOO_DEEP};
 use hanse_wasm::{LiquidImport, LiquidImport::*};
 use revm::bytecode::opcode::{CALL, EXTCODESIZE, NUMBER, TIMESTAMP};
-use revm::interpreter::{interpreter_types::ReturnData, InstructionResult};
+use revm::interpreter::{InstructionResult, interpreter_types::ReturnData};
 use revm::primitives::{Address, U256};
 
 /// Returns the function's result, which is ignored if it has none. `call` suspends the frame instead, and `finish_call`

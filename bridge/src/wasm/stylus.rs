@@ -4,10 +4,10 @@
 use super::guest::Guest;
 use super::host::{Exit, Flow, Host};
 use super::scope;
-use hanse_wasm::{StylusImport, StylusImport::*, INK_PER_GAS};
+use hanse_wasm::{INK_PER_GAS, StylusImport, StylusImport::*};
 use revm::bytecode::opcode::*;
-use revm::interpreter::{interpreter_types::ReturnData, Host as _};
-use revm::primitives::{keccak256, U256};
+use revm::interpreter::{Host as _, interpreter_types::ReturnData};
+use revm::primitives::{U256, keccak256};
 
 const ZERO: U256 = U256::ZERO;
 const KECCAK_GAS: u64 = 30;

@@ -2,9 +2,9 @@
 // Copyright the Hanse authors
 //! Errors, borrowed memory and the panic guard of the C ABI.
 use std::cell::RefCell;
-use std::ffi::{c_int, OsStr};
+use std::ffi::{OsStr, c_int};
 use std::os::unix::ffi::OsStrExt;
-use std::panic::{catch_unwind, AssertUnwindSafe};
+use std::panic::{AssertUnwindSafe, catch_unwind};
 use std::path::Path;
 
 pub enum Status {

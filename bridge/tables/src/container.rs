@@ -3,7 +3,7 @@
 //! The file from which the libraries read a workbook or a ZIP archive.
 //!
 //! They have no memory limits, but they read in small steps, so each read checks how far the process has grown.
-use crate::abi::{abort_read, fail, Error, Result, Status};
+use crate::abi::{Error, Result, Status, abort_read, fail};
 use std::cell::Cell;
 use std::collections::BTreeMap;
 use std::fs::File;

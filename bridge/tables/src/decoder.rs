@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
 //! Converts text to UTF-8 in chunks, which may end inside a character.
-use crate::abi::{fail, free, guard, Status, Text};
+use crate::abi::{Status, Text, fail, free, guard};
 use encoding_rs::{DecoderResult, Encoding};
 use std::ffi::c_int;
 

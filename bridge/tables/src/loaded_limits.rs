@@ -2,7 +2,7 @@
 // Copyright the Hanse authors
 //! calamine loads .xls and .ods workbooks whole, and copies shared or repeated values into each cell without reading
 //! from the file. These passes therefore estimate the size of the cells from above, before calamine opens the file.
-use crate::abi::{fail, Result, Status};
+use crate::abi::{Result, Status, fail};
 use crate::container::{Archive, Container, MIB};
 use crate::workbook_limits::too_large;
 use quick_xml::events::{BytesStart, Event};

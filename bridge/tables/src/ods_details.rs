@@ -5,7 +5,7 @@ use crate::abi::Result;
 use crate::container::Archive;
 use crate::loaded_limits::{check_ods, check_ods_encryption, visit_xml};
 use crate::number_format::NumberFormat;
-use crate::ods_styles::{attribute, OdsStyles};
+use crate::ods_styles::{OdsStyles, attribute};
 use crate::sheet_details::{BookDetails, SheetDetails};
 use calamine::Dimensions;
 use quick_xml::events::{BytesStart, Event};

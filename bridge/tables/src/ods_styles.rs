@@ -3,10 +3,10 @@
 //! Reads the number formats of an .ods workbook. A cell names a cell style, which names a data style or inherits one.
 //! A data style maps some values, usually those that are not negative, to other data styles.
 use crate::abi::Result;
-use crate::number_format::{Condition, NumberFormat, DIGITS, FORMAT_LENGTH_MAX};
+use crate::number_format::{Condition, DIGITS, FORMAT_LENGTH_MAX, NumberFormat};
+use quick_xml::XmlVersion;
 use quick_xml::escape::resolve_predefined_entity;
 use quick_xml::events::{BytesStart, Event};
-use quick_xml::XmlVersion;
 use std::collections::HashMap;
 
 /// Encloses a currency symbol in `DataStyle::shown`.

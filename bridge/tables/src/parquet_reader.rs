@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
 //! Reads the files of `parquet_writer`, one column of one row group at a time.
-use crate::abi::{fail, free, guard, Result, Status, Text};
-use crate::parquet_schema::{types_of, Column, Values, TYPE_COUNT};
+use crate::abi::{Result, Status, Text, fail, free, guard};
+use crate::parquet_schema::{Column, TYPE_COUNT, Values, types_of};
 use parquet::column::reader::{ColumnReader, ColumnReaderImpl};
 use parquet::data_type::DataType;
 use parquet::file::reader::{FileReader, SerializedFileReader};

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
 //! Writes a Parquet file one row group at a time.
-use crate::abi::{fail, free, guard, slice, Result, Status, Text};
-use crate::parquet_schema::{field, Column, Values, DECIMAL_DIGITS};
+use crate::abi::{Result, Status, Text, fail, free, guard, slice};
+use crate::parquet_schema::{Column, DECIMAL_DIGITS, Values, field};
 use bytes::Bytes;
 use parquet::basic::{Compression, Type as Physical};
 use parquet::data_type::{BoolType, ByteArrayType, DataType, FixedLenByteArray, FixedLenByteArrayType, Int64Type};

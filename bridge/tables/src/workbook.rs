@@ -1,13 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
 //! Streams the rows of one sheet of an .xlsx, .xls or .ods workbook.
-use crate::abi::{fail, free, guard, Result, Status, Text};
+use crate::abi::{Result, Status, Text, fail, free, guard};
 use crate::container::{Container, MIB, UNPACKED_SIZE_MAX};
-use crate::loaded_limits::{check_loaded_size, check_xls, XLS_CELL_COUNT_MAX};
+use crate::loaded_limits::{XLS_CELL_COUNT_MAX, check_loaded_size, check_xls};
 use crate::number_format::NumberFormat;
 use crate::ods_details::read_ods_details;
 use crate::sheet_details::{BookDetails, SheetDetails};
-use crate::workbook_limits::{check_workbook, too_large, Survey};
+use crate::workbook_limits::{Survey, check_workbook, too_large};
 use crate::workbook_row::{Cell, Row};
 use crate::xls_details::read_xls_details;
 use crate::zip_reader::document_kind;

@@ -2,7 +2,7 @@
 // Copyright the Hanse authors
 //! Checks a zipped workbook before calamine opens it. calamine has no limits, keeps shared strings and styles in memory, and
 //! stops reading a sheet before its checksum. This pass unpacks everything, but parses no XML.
-use crate::abi::{fail, Result, Status};
+use crate::abi::{Result, Status, fail};
 use crate::container::{Archive, Container, MIB, UNPACKED_SIZE_MAX};
 use crate::xlsx_formulas::FormulaHints;
 use memchr::{memchr_iter, memmem};

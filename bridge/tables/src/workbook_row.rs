@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
 //! Converts the cells of one row to the text forms of `tabular::CellType`.
-use crate::abi::{fail, Result, Status};
+use crate::abi::{Result, Status, fail};
 use crate::number_format::NumberFormat;
 use calamine::{DataRef, ExcelDateTime, ExcelDateTimeType};
 use std::fmt::Write;

@@ -4,7 +4,7 @@
 use crate::loaded_limits::{number_at, records};
 use crate::number_format::NumberFormat;
 use crate::sheet_details::{BookDetails, SheetDetails};
-use encoding_rs::{mem::decode_latin1, Encoding, UTF_16LE, WINDOWS_1252};
+use encoding_rs::{Encoding, UTF_16LE, WINDOWS_1252, mem::decode_latin1};
 use std::collections::HashMap;
 
 /// Decodes the code of a Format record ([MS-XLS] 2.4.126). Before BIFF8, it is in the workbook's code page.

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
 //! Splits XML or OFX's SGML into tags. It does not check their nesting, and never expands a declared entity.
-use crate::abi::{fail, free, guard, Result, Status, Text};
+use crate::abi::{Result, Status, Text, fail, free, guard};
+use quick_xml::Reader;
 use quick_xml::escape::resolve_predefined_entity;
 use quick_xml::events::Event;
-use quick_xml::Reader;
 use std::ffi::c_int;
 
 #[repr(C)]

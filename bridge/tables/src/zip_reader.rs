@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
 //! Unpacks a ZIP archive of business files. The caller chooses each path, so the names in the archive are only labels.
-use crate::abi::{fail, free, guard, Result, Status, Text};
+use crate::abi::{Result, Status, Text, fail, free, guard};
 use crate::container::{Archive, Container};
 use std::ffi::c_int;
 use std::fs::File;

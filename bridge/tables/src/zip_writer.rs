@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
 //! Writes the ZIP container of a workbook.
-use crate::abi::{free, guard, Error, Status, Text};
+use crate::abi::{Error, Status, Text, free, guard};
 use std::ffi::c_int;
 use std::fs::File;
 use std::io::Write;
-use zip::{write::SimpleFileOptions, CompressionMethod, ZipWriter};
+use zip::{CompressionMethod, ZipWriter, write::SimpleFileOptions};
 
 struct Zip(Option<ZipWriter<File>>);
 

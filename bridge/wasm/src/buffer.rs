@@ -3,7 +3,7 @@
 //! The address space behind an instance's memory. Clearing a resident page is about 30 times faster than faulting in a
 //! new one, so each thread reuses a few mappings. They bypass malloc, which would keep freed pages resident.
 
-use crate::limits::{PAGES_MAX, PAGE_SIZE};
+use crate::limits::{PAGE_SIZE, PAGES_MAX};
 use std::cell::RefCell;
 use std::ffi::{c_int, c_void};
 

@@ -3,7 +3,7 @@
 //! The cache of compiled modules that all threads share. Eviction uses the clock algorithm, so a hit needs only the
 //! read lock. Modules are compiled and freed outside the lock.
 
-use crate::{load, Module};
+use crate::{Module, load};
 use std::collections::{BTreeMap, VecDeque};
 use std::sync::atomic::{AtomicBool, Ordering::Relaxed};
 use std::sync::{Arc, PoisonError, RwLock};

@@ -4,7 +4,7 @@
 //! contracts use no native stack. A failure of the host, such as a failed allocation, panics and never becomes a trap.
 
 use crate::buffer::Buffer;
-use crate::{idle, limits, rewrite, Import, Module};
+use crate::{Import, Module, idle, limits, rewrite};
 use std::sync::Arc;
 use wasmi::{Caller, Func, Global, Memory, MemoryType, ResumableCall, ResumableCallHostTrap, Store, TrapCode, Val};
 

@@ -18,14 +18,14 @@ mod reader;
 mod rewrite;
 mod sections;
 
-use std::panic::{catch_unwind, AssertUnwindSafe};
+use std::panic::{AssertUnwindSafe, catch_unwind};
 use std::sync::Arc;
 
 pub use cache::{cache_bytes, load_cached, set_cache_limit};
 pub use imports::{Import, LiquidImport, StylusImport};
 pub use instance::{Entry, Instance, Stop, Trap};
 pub use limits::{MODULE_SIZE_MAX, PAGES_MAX};
-pub use prices::{load_gas, HOST_BYTE_INK, HOST_CALL_INK, INK_PER_GAS, PAGE_INK};
+pub use prices::{HOST_BYTE_INK, HOST_CALL_INK, INK_PER_GAS, PAGE_INK, load_gas};
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Interface {

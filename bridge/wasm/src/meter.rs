@@ -19,7 +19,7 @@
 //! ```
 
 use crate::rewrite::{self, Indices};
-use crate::sections::{expect_end, read_value_type, reject, Error, Sections};
+use crate::sections::{Error, Sections, expect_end, read_value_type, reject};
 use crate::{limits, prices};
 use wasm_encoder::{BlockType, Encode, InstructionSink, ValType};
 use wasmparser::{BinaryReader, FuncValidator, FunctionBody, Operator, ValidatorResources};

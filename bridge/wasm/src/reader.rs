@@ -3,12 +3,12 @@
 //! Reads and validates a module's sections. Our own checks run before wasmparser's validator sees a section, so that
 //! the validator's work is bounded and errors name their cause. A module that passes can always be instantiated.
 
-use crate::limits::{self, PAGES_MAX, PAGE_SIZE};
-use crate::sections::{describe, expect_end, global_type, read_value_type, reject, Error, Sections};
+use crate::limits::{self, PAGE_SIZE, PAGES_MAX};
 use crate::sections::{
     CODE, CUSTOM, DATA, DATA_COUNT, ELEMENT, EXPORT, FUNCTION, GLOBAL, HEADER, IMPORT, MEMORY, START, TABLE, TYPE,
 };
-use crate::{meter, Import};
+use crate::sections::{Error, Sections, describe, expect_end, global_type, read_value_type, reject};
+use crate::{Import, meter};
 use wasm_encoder::{FuncType, ValType};
 use wasmparser::{
     BinaryReader, ExternalKind, FuncValidatorAllocations, FunctionBody, SectionLimited, TypeRef, Validator,

@@ -5,7 +5,7 @@
 //! function that passes its own index and its arguments to `hanse.host`.
 
 use crate::prices::BULK_BYTE_INK;
-use crate::sections::{self, global_type, Sections};
+use crate::sections::{self, Sections, global_type};
 use wasm_encoder::ValType::{I32, I64};
 use wasm_encoder::{
     BlockType, CodeSection, ConstExpr, ElementSection, Elements, EntityType, ExportKind, ExportSection, FuncType,

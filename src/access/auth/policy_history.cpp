@@ -2,6 +2,8 @@
 // Copyright the Hanse authors
 #include "access/auth/policy_history.hpp"
 
+#include <future>
+
 #include "access/auth/audit/audit_record.hpp"
 #include "access/auth/policy/policy_file.hpp"
 #include "base/hex.hpp"
@@ -61,6 +63,11 @@ std::string PolicyHistory::record(PolicyFiles files, Policy policy, AuditLog& au
                   changes, audit);
   const Bytes encoded = tars::encode(files);
   audit.save_after_sync(path_, std::string(as_text(encoded)));
+  // The next reload finds deleted credentials by comparing with that file. A stalled disk must not block this one.
+  std::promise<void> saved;
+  const std::future<void> saving = saved.get_future();
+  audit.when_durable([saved = std::move(saved)](const Result<void>&) mutable { saved.set_value(); });
+  saving.wait_for(std::chrono::seconds(5));
   previous_ = std::move(policy);
   has_recorded_ = true;
   return changes;

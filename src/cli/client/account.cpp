@@ -128,7 +128,9 @@ Result<Answer> account_derive(const AccountOptions& options) {
 }
 
 Result<Answer> account_split(const AccountOptions& options) {
-  const KeyPair key = TRY(client::find_account(options.folder, options.name, options.suite()));
+  const KeyPair key =
+      TRY(options.password_file.empty() ? client::find_account(options.folder, options.name, options.suite())
+                                        : key_tools::read_key(options.name, options.suite(), options.password_file));
   CommandAudit audit(print_notice);
   TRY(begin_export_audit(audit, "account split", options.name, options.split.directory));
   const auto files = TRY(key_tools::split_key(key, options.split));
@@ -260,6 +262,7 @@ void add_share_verbs(const AccountVerbs& verbs) {
   split.add_option("--shares", options.split.count, "number of shares to create")
       ->check(share_counts)
       ->capture_default_str();
+  split.add_option("--password-file", options.password_file, "decrypt the key file with the first line of this file");
   add_passphrase_options(split, options.split.passphrase);
 
   Command& recover = verbs.add_with_store("recover", "recover a private key from SLIP-39 shares and store it",

@@ -5,10 +5,10 @@ extern crate alloc;
 
 mod receipt;
 
+use IWarehouse::*;
 use alloy_primitives::{Address, U64};
 use receipt::Receipt;
 use stylus_sdk::prelude::*;
-use IWarehouse::*;
 
 alloy_sol_types::sol!("IWarehouse.sol");
 

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
 // The stories of the templates that keep facts.
-import { deepEqual } from 'node:assert/strict';
+import { deepEqual, rejects } from 'node:assert/strict';
 import { ethers } from '../../e2e/harness/chain.mjs';
 import { ann, bob, cai, dan, equal, hashOf, hour } from './chain.mjs';
 
@@ -89,7 +89,6 @@ export async function AssetTable({ deploy, send, refuses, fails }) {
   await fails('UnknownAsset', assets.get('a2'));
   deepEqual([await heldBy('Riga'), await heldBy('Visby')], [[], ['a1']]);
 
-  // The template warns that the table itself takes writes from every account.
-  await send(bob, new ethers.Contract(await assets.table(), ['function remove(string) returns (int32)']).remove, 'a1');
-  await fails('UnknownAsset', assets.get('a1'));
+  const table = new ethers.Contract(await assets.table(), ['function remove(string) returns (int32)']);
+  await rejects(send(bob, table.remove, 'a1'), /belongs to/);
 }

@@ -4,6 +4,9 @@
 // process of its own, because Node.js reads NODE_EXTRA_CA_CERTS only when it starts.
 import { createRequire } from 'node:module';
 
+// The built-in WebSocket does not report the status of a failed handshake. Without it, viem uses the package ws.
+if (process.argv.includes('--without-built-in-websocket')) Reflect.deleteProperty(globalThis, 'WebSocket');
+
 const require = createRequire(new URL('../../conformance/ethereum/web3/package.json', import.meta.url));
 const { FetchRequest, JsonRpcProvider, Wallet, WebSocketProvider } = require('ethers');
 const { createWalletClient, http, publicActions, webSocket } = require('viem');

@@ -36,16 +36,16 @@ function assertFailure({ code, out, err }, expected) {
 
 /** ethers and viem. @param {SecuredChain} secured */
 export async function javascript(secured) {
-  /** @param {string} key */
-  const outcomesWith = async key => {
-    const { code, out, err } = await secured.run('node', [join(here, 'javascript-clients.mjs')], environmentWith(secured, key));
+  /** @param {string} key @param {string[]} options */
+  const outcomesWith = async (key, ...options) => {
+    const { code, out, err } = await secured.run('node', [join(here, 'javascript-clients.mjs'), ...options], environmentWith(secured, key));
     assert.equal(code, 0, err);
     const outcomes = Object.entries(JSON.parse(out));
     assert.notEqual(outcomes.length, 0);
     return outcomes;
   };
   for (const [way, outcome] of await outcomesWith('app')) assert.equal(outcome, true, `${way}: ${outcome}`);
-  for (const [way, outcome] of await outcomesWith('partner'))
+  for (const [way, outcome] of await outcomesWith('partner', '--without-built-in-websocket'))
     assert.match(String(outcome), /401|API key is unknown/, `${way}: ${outcome}`);
 }
 

@@ -199,7 +199,7 @@ export const kReadOnly = [
   ...verbs('crypto paillier', 'encrypt add decrypt'), ...verbs('crypto group', 'sign verify open'), ...verbs('crypto ring', 'parameters verify'),
   ...verbs('crypto zkp', 'prove verify'), ...verbs('crypto vrf', 'prove verify'), ...verbs('node', 'promote demote'), ...verbs('site', 'status log'),
   ...verbs('bench', 'run prepare transfer erc20 precompiled flood native crypto'), ...verbs('group', 'list usage'),
-  ...verbs('proposal', 'vote list show governors signers withdraw'), ...verbs('committee', 'show send'),
+  ...verbs('proposal', 'vote list show governors signers withdraw protect'), ...verbs('committee', 'show send'),
   ...verbs('certificate', 'show list inspect verify'), ...verbs('client', 'list explain'), 'revocation list', ...verbs('key', 'show check'),
   'encryption status', 'audit verify', 'archive check', 'storage status', ...verbs('export', 'status verify'), ...verbs('channel', 'list prove'),
   ...verbs('chaincode', 'invoke query'), 'ca trace', 'man', 'completion',

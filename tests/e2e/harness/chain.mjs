@@ -131,6 +131,7 @@ export class Chain {
     return this.run('chain', 'start', this.dir);
   }
   status() { return this.json('chain', 'status', this.dir).nodes; }
+  async chainId(group = 'group0') { return (await rpc(this.native(0), 'getGroupInfo', group)).chainID; }
   pids() { return this.status().map(node => node.pid); }
   // The nodes and services of the Pro sites in a folder. `site status` fails while one of them is unwell, and still tells.
   processes(folder = this.dir) {

@@ -94,12 +94,12 @@ export async function vote(chain) {
   try {
     chain.run('proposal', 'new', chain.dir, 'mint', service.account, '10');
     await assert.rejects(rpc(url, 'eth_sendRawTransaction', await sign(url, 0, { accessList: accessListOf('a') })), /feature_payment_ids/);
-    assert.match(await doctor(), /does not record payment IDs/);
+    assert.match(await doctor(), /lacks feature_payment_ids/);
     const [before] = await pay();
     chain.run('proposal', 'new', chain.dir, 'setting', 'feature_payment_ids', '1', '--accept', 'irreversible');
     const hashes = await pay();
     assert.deepEqual(hashes, [before, (await rpc(url, 'hanse_getPayment', service.account, 'after')).transactionHash]);
     assert.equal(await balanceOf(url, payee(0)), 2);
-    assert.doesNotMatch(await doctor(), /does not record payment IDs/);
+    assert.doesNotMatch(await doctor(), /lacks feature_payment_ids/);
   } finally { await service.kill(); }
 }

@@ -172,7 +172,7 @@ function pom(project: Project): string {
   <artifactId>${packageName(project.contract)}</artifactId>
   <version>1.0-SNAPSHOT</version>
   <properties>
-    <maven.compiler.release>17</maven.compiler.release>
+    <maven.compiler.release>25</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
   </properties>
   <dependencies>
@@ -191,7 +191,7 @@ function pom(project: Project): string {
     <plugins>
       <plugin>
         <artifactId>maven-compiler-plugin</artifactId>
-        <version>3.13.0</version>
+        <version>3.16.0</version>
         <configuration>
           <!-- The SDK depends on a Lombok version whose annotation processor breaks this compiler. -->
           <proc>none</proc>
@@ -200,7 +200,7 @@ function pom(project: Project): string {
       <plugin>
         <groupId>org.codehaus.mojo</groupId>
         <artifactId>exec-maven-plugin</artifactId>
-        <version>3.5.0</version>
+        <version>3.8.1</version>
         <configuration>
           <mainClass>example.Deploy</mainClass>
         </configuration>
@@ -277,7 +277,7 @@ public final class Deploy {
 
 function mavenReadme(project: Project): string {
   return `# ${packageName(project.contract)}
-A Maven project that deploys a contract to a Hanse chain with FISCO BCOS's Java SDK. It needs Java 17.
+A Maven project that deploys a contract to a Hanse chain with FISCO BCOS's Java SDK. It needs Java 25.
 
     PRIVATE_KEY=0x... mvn -q compile exec:java
 

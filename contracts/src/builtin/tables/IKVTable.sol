@@ -2,7 +2,7 @@
 // Copyright the Hanse authors
 pragma solidity ^0.8.27;
 
-/// @notice A key-value table. Unless IContractAuth restricts it, any account can write to it.
+/// @notice A key-value table. Only its creator and those that it allows can write to it.
 interface IKVTable {
     /// @notice Adds or replaces a value.
     /// @param key A key of 1 to 255 bytes.

@@ -4,7 +4,7 @@ pragma solidity ^0.8.27;
 
 import {Condition, Entry, KeyCondition, Limit, UpdateField} from "./TableTypes.sol";
 
-/// @notice A table of text rows, ordered by key. Unless IContractAuth restricts it, any account can write to it.
+/// @notice A table of text rows, ordered by key. Only its creator and those that it allows can write to it.
 interface ITable {
     /// @notice Adds a row.
     /// @param entry A key of 1 to 255 bytes and one value per column.

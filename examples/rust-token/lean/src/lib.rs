@@ -6,7 +6,7 @@
 
 mod host;
 
-use host::{keccak, load, revert, store, Word};
+use host::{Word, keccak, load, revert, store};
 
 const ZERO: Word = [0; 32];
 const TRUE: Word = number(1);

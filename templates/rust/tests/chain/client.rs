@@ -3,7 +3,7 @@
 //! Deploys and calls the contract on the chain of `hanse dev -- COMMAND`. Accounts are numbered from 0 to 9.
 use std::{env, process::Command};
 
-use alloy_primitives::{hex, Address, B256};
+use alloy_primitives::{Address, B256, hex};
 use alloy_sol_types::{SolCall, SolEvent};
 use serde_json::Value;
 

@@ -3,8 +3,8 @@
 //! Tests the compiled module through IWarehouse.sol. Each test deploys its own contract.
 mod client;
 
-use client::{address_of, Contract, Receipt};
 use IWarehouse::*;
+use client::{Contract, Receipt, address_of};
 
 alloy_sol_types::sol!("IWarehouse.sol");
 

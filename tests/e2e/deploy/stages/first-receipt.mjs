@@ -33,7 +33,7 @@ async function revokeDespiteRejectionAndOldCopy(operator) {
 // The checks that are left out need a decision, or more hosts and no test accounts.
 async function checkProduction(hosts) {
   const report = await hosts.all[0].run('runuser -u hanse -- $(ls /opt/hanse/releases/*/bin/hanse) doctor --production /var/lib/hanse/node0 || true');
-  assert.match(report, /passed: .*keys, certificates, access, tls, console, audit, monitoring, payments$/m);
+  assert.match(report, /passed: .*keys, certificates, access, tls, console, audit, monitoring, features$/m);
 }
 
 async function deployAndCutPower(hosts, sudo) {

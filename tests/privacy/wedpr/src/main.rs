@@ -3,10 +3,10 @@
 //! WeDPR as an oracle (../README.md). `make N` prints N cases of each kind, every second one damaged, with WeDPR's answer.
 //! `check` reads cases and prints WeDPR's answer to each.
 use curve25519_dalek::{ristretto::RistrettoPoint, scalar::Scalar};
-use rand::{random, thread_rng, Rng};
+use rand::{Rng, random, thread_rng};
 use wedpr_l_crypto_vrf_curve25519::WedprCurve25519Vrf as VrfProof;
 use wedpr_l_crypto_zkp_discrete_logarithm_proof as zkp;
-use wedpr_l_crypto_zkp_utils::{bytes_to_point, get_random_scalar, point_to_bytes, BASEPOINT_G1, BASEPOINT_G2};
+use wedpr_l_crypto_zkp_utils::{BASEPOINT_G1, BASEPOINT_G2, bytes_to_point, get_random_scalar, point_to_bytes};
 use wedpr_l_protos::generated::zkp::{BalanceProof, EqualityProof};
 use wedpr_l_utils::traits::Vrf;
 
