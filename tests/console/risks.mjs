@@ -96,7 +96,7 @@ async function keysGoWithTheirUser(page, hanse, keyFile) {
   await importKey(page, keyFile);
   const other = await page.context().newPage();
   await other.goto(page.url());
-  await press(other, 'Log out');
+  await Promise.all([other.waitForEvent('load'), press(other, 'Log out')]); // Closing a page that is reloading can hang.
   await signers(page).waitFor({ state: 'detached' });
   await other.close();
   await page.getByText('north · ').waitFor({ state: 'detached' });
