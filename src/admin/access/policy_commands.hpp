@@ -23,8 +23,8 @@ struct ClientRequest {
   std::string key_file = {};          // If set, it receives the new key.
   std::int64_t days = kKeyDays;
   bool never_expires = false;
-  std::string overlap = "0";    // How long older keys stay valid after a rotation.
-  std::string key_id = {};      // If set, revoke_policy_client() removes only this key.
+  std::string overlap = "0";  // How long older keys stay valid after a rotation.
+  std::string key_id = {};    // If set, revoke_policy_client() removes only this key.
 };
 
 struct ClientReport {

@@ -163,22 +163,21 @@ void Gateway::chaincode_events(const GrpcStreamPtr& stream, const SignedRequest&
   const auto asked = decode<EventsRequest>(request.request);
   if (!asked)
     return stream->finish({GrpcCode::invalid_argument, "invalid chaincode events request: " + asked.error().text});
-  authorise(stream, request, asked->channel_id, asked->identity, "gateway/ChaincodeEvents",
-            [this, stream, asked = *asked](PeerChannel& channel) {
-              const auto after = asked.after_tx_id.empty()
-                                     ? std::nullopt
-                                     : RowReader(*channel.state().view).find_tx(asked.after_tx_id);
-              if (!after && (asked.start.newest || asked.start.oldest))
-                return stream->finish({GrpcCode::invalid_argument,
-                                       "invalid start position type: expected a block number or next commit"});
-              const std::uint64_t first = after                   ? after->version.block
-                                          : asked.start.specified ? asked.start.specified->number
-                                                                  : channel.height();
-              const ServiceContext& service = peer_.context().service;
-              EventFeed events{channel, *stream, channel.config(), asked, first, service.signatures.revoked()};
-              feed(service.loop, stream, channel,
-                   [events = std::move(events)]() mutable { return events.send_next(); });
-            });
+  authorise(
+      stream, request, asked->channel_id, asked->identity, "gateway/ChaincodeEvents",
+      [this, stream, asked = *asked](PeerChannel& channel) {
+        const auto after =
+            asked.after_tx_id.empty() ? std::nullopt : RowReader(*channel.state().view).find_tx(asked.after_tx_id);
+        if (!after && (asked.start.newest || asked.start.oldest))
+          return stream->finish(
+              {GrpcCode::invalid_argument, "invalid start position type: expected a block number or next commit"});
+        const std::uint64_t first = after                   ? after->version.block
+                                    : asked.start.specified ? asked.start.specified->number
+                                                            : channel.height();
+        const ServiceContext& service = peer_.context().service;
+        EventFeed events{channel, *stream, channel.config(), asked, first, service.signatures.revoked()};
+        feed(service.loop, stream, channel, [events = std::move(events)]() mutable { return events.send_next(); });
+      });
 }
 
 }  // namespace hanse::fabric

@@ -44,7 +44,7 @@ struct AuditRecord {
   std::uint64_t sequence = 0;  // Starts at 1.
   std::string time = {};       // UTC, as in 2026-01-31T09:30:00.000Z. Such times compare correctly as text.
   AuditEvent event = {};
-  std::uint64_t count = 1;  // How many events the record stands for.
+  std::uint64_t count = 1;     // How many events the record stands for.
   std::string encrypted = {};  // If it is not empty, `event` lacks fields; see audit_encryption.hpp.
   Hash previous = {};
   Hash hash = {};

@@ -10,7 +10,7 @@
 namespace hanse::fabric::ca {
 
 struct TraceOptions {
-  std::string file;                      // A PEM certificate or, with `tx_id`, a block.
+  std::string file;  // A PEM certificate or, with `tx_id`, a block.
   std::string tx_id;
   std::string folder, auditor_key_file;  // Exactly one of these is set.
   std::string issuer_file;               // The CA's certificate. It is required with `auditor_key_file`.
