@@ -3,7 +3,7 @@
 // Nodes of a release (0 and 1) and of this build (2 and 3) in one chain: they decide together, follow each other as leaders,
 // fetch blocks from each other alone, and help each other after a lost disk.
 import { once } from 'node:events';
-import { accounts, assert, hanse, rpc, until } from '../e2e/harness/chain.mjs';
+import { accounts, assert, ethers, hanse, rpc, until } from '../e2e/harness/chain.mjs';
 import { Client } from '../e2e/harness/load.mjs';
 import { goOn } from './go_on.mjs';
 import { loseDisk } from './stored_chain.mjs';
@@ -30,6 +30,16 @@ export async function neighbours(chain, release) {
   const nameOf = node => `node ${node}, ${isReleased(node) ? 'of the release' : 'of this build'},`;
 
   await start(0, 1, 2, 3);
+  // The release has no check against a flag that it lacks, so both builds must reject it in the same block.
+  const settings = new ethers.Interface(['function setValueByKey(string,string)']);
+  for (const flag of ['feature_payment_ids', 'feature_explicit_grants', 'feature_no_ring_signatures']) {
+    await inStep();
+    const data = settings.encodeFunctionData('setValueByKey', [flag, '1']);
+    const nonce = Number(await rpc(chain.web3(0), 'eth_getTransactionCount', accounts[0].address, 'latest'));
+    const raw = await accounts[0].signTransaction({ chainId: 20200, gasLimit: 500_000, nonce, to: ethers.toBeHex(0x1000, 20), data });
+    assert((await rpc(chain.web3(0), 'eth_sendRawTransactionSync', raw, '0x7530')).status === '0x0', `${flag} was set`);
+    await goOnFrom(2);
+  }
   const isReleased = node => programs[node] === release, leader = async node => JSON.parse(await rpc(chain.native(node), 'getConsensusStatus', 'group0', '')).leaderIndex;
   const followed = new Set();                             // until a leader of each kind was followed by one of the other
   for (let round = 1; followed.size < 2; round++) {

@@ -31,7 +31,7 @@ Result<void> set_setting(Context& call) {
   if (is_governed(call.config)) return return_governed(call);
   if (!TRY(may_write(call, kConfigList))) return return_denied(call, kConfigList);
   GroupConfig next = TRY(planned_config(call));
-  auto changed = change_setting(next, key, value, call.number + 1);
+  auto changed = change_setting(next, key, confirmed_value(call, key, value), call.number + 1);
   if (changed) changed = plan_config(call, std::move(next));
   if (!changed) return call.return_code(ReturnCode::invalid_setting, changed.error().text);
   return answer(call, 1);

@@ -197,7 +197,11 @@ Result<void> change_permissions(Call& call, Changes changes) {
 
 }  // namespace
 
-Result<void> check_changes(Call& call, Changes changes) {
+Result<void> check_changes(Call& call, Changes proposed) {
+  std::vector<ProposedChange> changes(proposed.begin(), proposed.end());
+  for (ProposedChange& change : changes)
+    if (change.type == ProposalType::setting)
+      change.value = std::string(confirmed_value(call, change.name, change.value));
   if (changes.size() > 1 || changes.front().type == ProposalType::mint) {
     TRY(call.rehearse([&] { return make_changes(call, changes); }));
     return {};

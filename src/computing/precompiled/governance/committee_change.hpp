@@ -10,7 +10,7 @@ namespace hanse::precompiled {
 using Changes = std::span<const ProposedChange>;  // of one proposal; at least one
 
 // Checks that the changes can be applied in order to the current state. Fails with refused and the reason.
-Result<void> check_changes(Call& call, Changes changes);
+Result<void> check_changes(Call& call, Changes proposed);
 
 // Applies all changes. Returns 0 on success, or for a single change the affected contract's return code. After an error
 // some changes may have been applied, so the call must be reverted.

@@ -5,6 +5,7 @@
 #include "base/prng.hpp"
 #include "computing/precompiled/governance/committee_fixture.hpp"
 #include "computing/precompiled/governance/committee_record.hpp"
+#include "protocol/ports/accepted_risks.hpp"
 
 namespace hanse::precompiled {
 namespace {
@@ -198,6 +199,25 @@ TEST_P(CommitteeVotes, OneProposalIsOpenForEachThing) {
   EXPECT_EQ(propose(1, kSetValue, {"tx_count_limit", "3000", U256(kBlocks)}), 5u);
   EXPECT_EQ(ask_number(kProposalManager, "getIdByTypeAndResourceId(uint8,address)", {U256(41), U256(0x1000)}), 5u);
   EXPECT_EQ(propose(1, kSetValue, {"web3_chain_id", "3", U256(~0ull)}), 0u) << "it would be open for ever";
+}
+
+TEST_P(CommitteeVotes, AnUnconfirmedFlagThatTheLastReleaseLacksIsAnUnknownKey) {
+  for (const NamedFeature& one : std::span(kFeatures).subspan(std::to_underlying(Feature::payment_ids))) {
+    config.features.bits &= ~(1ULL << std::to_underlying(one.feature));
+    govern({1, 1, 1});
+    const std::string key = "feature_" + std::string(one.name);
+    EXPECT_EQ(propose(0, kSetValue, {key, "1", U256(kBlocks)}), 0U);
+    EXPECT_EQ(refusal, "unsupported key " + key);
+
+    Bytes input = call_of(suite, kSetValue, {key, "1", U256(kBlocks)});
+    append_accepted_risks(input, {Risk::irreversible});
+    vm::Message message{
+        .keep_nonce = true, .from = caller, .to = kCommitteeManager, .gas_limit = 100'000'000, .input = input};
+    const std::uint64_t id = number(start(message).value());
+    EXPECT_TRUE(vote(1, id)) << refusal;
+    EXPECT_TRUE(next().features.has(one.feature)) << key;
+    config.features.set(one.feature);
+  }
 }
 
 TEST_P(CommitteeVotes, WhatCannotBeDoneIsRefusedWhenItIsProposed) {

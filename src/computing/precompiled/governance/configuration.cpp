@@ -2,6 +2,8 @@
 // Copyright the Hanse authors
 #include "computing/precompiled/governance/configuration.hpp"
 
+#include <algorithm>
+
 #include "base/check.hpp"
 #include "codec/tars.hpp"
 #include "computing/precompiled/governance/members.hpp"
@@ -39,6 +41,14 @@ Result<void> check_price(Call& call, const GroupConfig& next) {
 Result<GroupConfig> planned_config(Call& call) {
   const auto row = TRY(call.row(kTable, key_after(call.config), length_in(call)));
   return row ? decoded(*row) : call.config;
+}
+
+std::string_view confirmed_value(const Call& call, std::string_view key, std::string_view value) {
+  const auto is_named = [&](const NamedFeature& one) {
+    return one.feature >= Feature::payment_ids && key.starts_with("feature_") && key.substr(8) == one.name;
+  };
+  const bool is_confirmed = call.is_question || as_text(call.callee.input).contains("accept:irreversible");
+  return is_confirmed || std::ranges::none_of(kFeatures, is_named) ? value : "";
 }
 
 Result<void> check_plan(Call& call, const GroupConfig& next) {

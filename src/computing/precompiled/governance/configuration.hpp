@@ -21,6 +21,11 @@ Result<void> plan_config_of_sealers(Call& call, GroupConfig next);
 // Changes the plan outside any call, where a block begins.
 void change_planned_config(const GroupConfig& config, state::Journal& journal, void (*change)(GroupConfig&));
 
+// Returns the value to pass to change_setting(). A flag that is newer than 0.4.0 is known only to a call whose input
+// contains "accept:irreversible", which that release never writes. Otherwise the value is withheld, so the flag is
+// rejected as an unknown key, exactly as 0.4.0 rejects it: both releases agree on the block, now and in a replay.
+std::string_view confirmed_value(const Call& call, std::string_view key, std::string_view value);
+
 // Where calls that read or change it meet.
 constexpr Address kConfigMeeting = built_in(0x1000);
 

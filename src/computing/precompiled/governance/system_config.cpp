@@ -16,7 +16,7 @@ Result<void> set_value(Call& call) {
   const auto key = TRY(key_of(call));
   const auto value = TRY(call.arguments.text());
   auto next = TRY(planned_config(call));
-  TRY(change_setting(next, key, value, call.number + 1));
+  TRY(change_setting(next, key, confirmed_value(call, key, value), call.number + 1));
   TRY(plan_config(call, std::move(next)));
   return answer(call, 0);
 }

@@ -8,6 +8,7 @@
 #include <limits>
 
 #include "base/hex.hpp"
+#include "base/lower_case.hpp"
 #include "codec/tars.hpp"
 #include "computing/executor/run_transaction.hpp"
 #include "computing/precompiled/governance/committee_proposal.hpp"
@@ -95,6 +96,21 @@ Result<GroupChange> read_group_change(const state::StateDiff& diff, const GroupC
     add_proposed_changes(proposal, config, change);
     if (diff.before(i)) change.voted_proposal = read_be<std::uint64_t>(id->data());
   }
+  return change;
+}
+
+// The newest flags are unknown keys until the sender accepts the risk (precompiled::confirmed_value), so a transaction
+// that names a flag is also rehearsed as it would be after that.
+Result<GroupChange> rehearse_group_change(Transaction tx, const ledger::LedgerView& view, TimeMs now_ms) {
+  constexpr std::uint64_t kAcceptWordGas = 2'000;
+  const auto rehearse = [&]() -> Result<GroupChange> {
+    return read_group_change(TRY(rehearse_transaction(tx, view, now_ms)), view.config(), tx.sender);
+  };
+  GroupChange change = TRY(rehearse());
+  if (!in_lower_case(as_text(tx.input)).contains("feature_")) return change;
+  append_accepted_risks(tx.input, {Risk::irreversible});
+  if (tx.gas_limit != 0) tx.gas_limit = std::min(tx.gas_limit + kAcceptWordGas, view.config().tx_gas_limit);
+  change.features.bits |= TRY(rehearse()).features.bits;
   return change;
 }
 
@@ -189,8 +205,7 @@ Result<void> check_change_risks(const Transaction& tx, const ledger::LedgerView&
                                 TimeMs now_ms) {
   if (!can_change_group(tx)) return {};
   if (TRY(view.place_of(tx.hash))) return {};  // The pool tells the client that it has been executed.
-  const auto diff = TRY(rehearse_transaction(tx, view, now_ms));
-  const auto change = TRY(read_group_change(diff, view.config(), tx.sender));
+  const auto change = TRY(rehearse_group_change(tx, view, now_ms));
   const Risks accepted = accepted_risks(tx.input);
   Error error{.code = Code::refused};
   std::vector<std::string> reasons;

@@ -23,6 +23,7 @@ class ChangeRisks : public testing::Test {
   void open(std::uint64_t governors) {
     Genesis genesis;
     genesis.config.features = {Features::newest().bits & ~(1ULL << std::to_underlying(Feature::wasm))};
+    genesis.config.features.bits &= ~(1ULL << std::to_underlying(Feature::explicit_grants));
     if (governors > 0) genesis.config.features.set(Feature::governance);
     for (std::uint64_t i = 0; i < governors; ++i)
       genesis.committee.governors.push_back({address_of(Suite::standard, node(10 + i)), 1});
@@ -114,6 +115,7 @@ TEST_F(ChangeRisks, EveryApprovalOfAPermanentChangeIsIrreversible) {
     open(governors);
     const auto feature = "createSetSysConfigProposal(string,string,uint256)";
     EXPECT_EQ(risks_of(call(0x10001, feature, {"feature_wasm", "1", U256(100)})), "irreversible");
+    EXPECT_EQ(risks_of(call(0x10001, feature, {"feature_explicit_grants", "1", U256(100)})), "irreversible");
     EXPECT_EQ(risks_of(set_status(ledger::address(9), 2)), "irreversible");
     EXPECT_EQ(risks_of(set_status(ledger::address(9), 1)), "") << "a freeze can be lifted";
     EXPECT_EQ(risks_of(set_status(marker, 2)), "");
