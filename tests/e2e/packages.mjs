@@ -6,7 +6,9 @@
 // Needs root. Without a name every way: checksums, deb, rpm, tar, el8, debian11, wheel, source, container.
 import assert from 'node:assert/strict';
 import { execFileSync } from 'node:child_process';
-import { cpSync, existsSync, mkdirSync, mkdtempSync, readFileSync, readdirSync, renameSync, rmSync, writeFileSync } from 'node:fs';
+import {
+  appendFileSync, cpSync, existsSync, mkdirSync, mkdtempSync, readFileSync, readdirSync, renameSync, rmSync, writeFileSync,
+} from 'node:fs';
 import { tmpdir } from 'node:os';
 import { basename, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
@@ -198,6 +200,9 @@ const ways = {
   // A bare system is told what it lacks, in names that its apt knows; this machine has it all and builds.
   async source() {
     const own = bareSystem('source', 'bookworm'), url = `git+file://${root.replace(/\/$/, '')}`;
+    // Debian's installer enables the security repository, which has Clang 22. debootstrap does not.
+    const sources = join(own, 'etc/apt/sources.list');
+    appendFileSync(sources, readFileSync(sources, 'utf8').replace('/debian bookworm', '/debian-security bookworm-security'));
     install(own, 'git', 'python3-venv');
     const said = inside(own, online, `python3 -m venv /venv; /venv/bin/pip install '${url}' 2>&1 && exit 1; true`, `--bind-ro=${root}`);
     const command = said.match(/sudo (apt-get install .* libtbb-dev.*)/)?.[1];
