@@ -48,7 +48,7 @@ await accept('committee', { funded: false, args: ['--open'] }, async chain => {
   await until('node3 is suspended', 10_000, () => roles() === 'sealer,sealer,sealer,suspended');
   assert(chain.json('committee', 'show', chain.dir).suspended[0].last_block === block + 3, 'everybody sees until when');
   refused(() => chain.run('node', 'suspend', chain.dir, 'node2'), 'signature weight is 2, 3 required');
-  for (let i = 0; i < 3; i++) send(config, 'setValueByKey(string,string)', 'tx_count_limit', '7');
+  for (let i = 0; i < 3; i++) refused(() => send(config, 'setValueByKey(string,string)', 'tx_count_limit', '7'), 'permission denied');
   await until('node3 seals again', 10_000, () => roles() === 'sealer,sealer,sealer,sealer');
 
   // Periods in time end on an idle chain too.

@@ -50,7 +50,7 @@ TEST(Transport, Status401GivesTheReasonAndTheOption) {
   EXPECT_EQ(error.text, node.url() +
                             ": HTTP status 401 (unknown key); give an API key or token with "
                             "--rpc-token-file or HANSE_RPC_TOKEN; the node's user can pass the file rpc.token from "
-                            "the node's directory");
+                            "the directory of the node or RPC service");
   EXPECT_EQ(node.count, 1);
 }
 

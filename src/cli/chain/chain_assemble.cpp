@@ -23,8 +23,11 @@ void write_groups(JsonWriter& json, const Invitation& chain) {
 
 std::string groups_text(const Invitation& chain) {
   std::string text;
-  for (const Genesis& one : chain.groups)
+  for (const Genesis& one : chain.groups) {
     text += fmt::format("  group {}: {}\n", one.config.group_id, spoken_digest(one));
+    if (one.config.suite == Suite::standard)
+      text += fmt::format("    Ethereum chain ID {}\n", one.config.web3_chain_id);
+  }
   return text;
 }
 

@@ -102,6 +102,7 @@ Result<Answer> chain_new(const NewChainOptions& options) {
   }
   admin::warn_of_doubtful_clock(print_notice);
   assign_random_chain_ids(plan);
+  if (!plan.fisco2_rules && !options.groups.chain.empty()) plan.chain_id = options.groups.chain;
   TRY(write_chain(plan, options.folder));
   return Answer{as_text(options, plan), as_json(options, plan)};
 }

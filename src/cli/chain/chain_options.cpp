@@ -19,7 +19,11 @@ void add_group_options(Command& app, GroupOptions& options, ChainPlan& plan) {
       ->allow_extra_args(false)
       ->capture_default_str();
   app.add_option_function(
-      "--chain", [&plan](const std::string& id) { plan.chain_id = chain_name_of(id); },
+      "--chain",
+      [&](const std::string& id) {
+        options.chain = id;
+        plan.chain_id = chain_name_of(id);
+      },
       "FISCO BCOS chain ID (default: chain0 and a unique suffix, or just chain0 with test accounts)");
   app.add_flag("--sm", options.sm,
                "use SM2 and SM3 unless a group specifies its own suite; a new chain also gets TLCP certificates");

@@ -11,6 +11,7 @@ namespace hanse::cli {
 struct GroupOptions {
   std::vector<std::string> groups = {"group0"};
   bool sm = false;
+  std::string chain;  // As given, or empty.
 
   Result<std::vector<GroupPlan>> parse() const;
 };

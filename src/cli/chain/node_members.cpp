@@ -23,9 +23,10 @@ std::string membership_text(const MembershipResult& result, const std::string& f
     text += fmt::format("{} {} in group {}: {}\n", result.node, describe_step(result.step), before.group,
                         change_text(before.members.sealers, sealers, before.members.voting));
     if (governor) text += fmt::format("  its governor {} leaves the committee\n", to_hex0x(*governor));
-    if (proposal) text += fmt::format("  {}\n", proposal->votes);
+    if (proposal)
+      text += fmt::format("  {}\nGovernors vote with `hanse proposal vote {} {} --group {}`.\n", proposal->votes,
+                          folder, proposal->id, before.group);
   }
-  if (!result.is_decided()) text += fmt::format("Governors vote with `hanse proposal vote {} ID`.\n", folder);
   const auto keeps_governor = [](const MembershipResult::Group& group) { return !group.governor; };
   if (result.step == Step::leave && std::ranges::any_of(result.groups, keeps_governor))
     text +=

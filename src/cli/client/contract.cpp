@@ -211,9 +211,8 @@ void add_contract(Commands& commands) {
   add_signer(sending, *options);
   add_endpoint_options(sending, options->endpoint);
   add_risks(sending, options->accepted, {kOutageRisk, kHistoryRisk, kIrreversibleRisk});
-  sending.add_flag(
-      "--check-code", options->checks_code,
-      "fail if the return value is negative; FISCO BCOS built-in contracts report errors as negative values");
+  sending.add_flag("--check-code", options->checks_code,
+                   "fail if the return value is negative, as a call to a built-in contract always does");
   add_contract_names(commands, noun);
   add_contract_library(commands, noun);
 }

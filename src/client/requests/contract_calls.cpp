@@ -199,6 +199,11 @@ Result<Outcome> deploy_evm(const ContractRequest& options, std::string_view cont
   return sign_and_send(*group, options, {.input = std::move(code->init_code), .abi = std::move(code->abi)});
 }
 
+// These contracts report an error as a negative result of a successful transaction.
+bool is_fisco_built_in(const Address& contract) {
+  return contract >= built_in(0x1000) && contract <= built_in(0x1ffff);
+}
+
 }  // namespace
 
 Result<Outcome> contract_deploy(const ContractRequest& options, const Notify& notify) {
@@ -217,10 +222,11 @@ Result<Outcome> contract_deploy(const ContractRequest& options, const Notify& no
 Result<Outcome> contract_send(const ContractRequest& options) {
   auto prepared = TRY(prepare(options));
   prepared.group = accept_risks(std::move(prepared.group), options.accepted);
-  prepared.order.needs_output = options.checks_code;
+  const bool checks_code = options.checks_code || (prepared.order.to && is_fisco_built_in(*prepared.order.to));
+  prepared.order.needs_output = checks_code;
   prepared.order.gas_limit_max = options.gas_limit_max;
   auto outcome = TRY(sign_and_send(*prepared.group, options, std::move(prepared.order)));
-  if (const auto why = options.checks_code ? refusal_in(outcome.output) : std::nullopt)
+  if (const auto why = checks_code ? refusal_in(outcome.output) : std::nullopt)
     return fail(Code::refused, "transaction {} returned an error code in block {}: {}", outcome.transaction_hash,
                 outcome.block_number, *why);
   return outcome;

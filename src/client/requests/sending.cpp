@@ -182,7 +182,10 @@ Result<Payment> finish_payment(Outbox& outbox, const std::string& id) {
   const auto pending = TRY(outbox.pending());
   if (std::ranges::count(pending, id, &Payment::id) == 0 &&
       TRY(outbox.find(id)).value_or(*payment).state == State::pending)
-    return fail(Code::not_found, "payment {} was sent through the other API; add or remove --group", id);
+    return fail(Code::not_found,
+                "payment {} was sent through the other API, or before the chain ID changed. Add or remove --group, "
+                "or look its transaction up with `hanse tx show`",
+                id);
   return drive(outbox, id, false);
 }
 
