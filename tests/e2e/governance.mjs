@@ -6,9 +6,9 @@
 // where the governance keys are at hand. FISCO BCOS's SDK, where there is Java, governs it as well.
 import { build, runJava } from '../conformance/fisco/sdk.mjs';
 const { ethers, accept, assert, rpc, until } = await import('./harness/chain.mjs');
+const { expectOutput } = await import('./harness/commands.mjs');
 
 const consensus = '0x0000000000000000000000000000000000001003';
-const notAuthorised = ethers.toBeHex(ethers.toTwos(-50000n, 256), 32);
 
 await accept('governance', { funded: false, room: 1, args: ['--group', 'group0', '--group', 'group1:sm', '--fisco-permissions'] }, async chain => {
   const groups = ['group0', 'group1'], folder = i => `${chain.dir}/node${i}`;
@@ -21,8 +21,7 @@ await accept('governance', { funded: false, room: 1, args: ['--group', 'group0',
     const newAccount = folder => chain.json('account', 'new', '--accounts', folder, ...(group === 'group1' ? ['--sm'] : []));
     const account = newAccount(`${chain.dir}/strangers`);
     const stranger = ['--from', account.address, '--accounts', `${chain.dir}/strangers`, '--rpc', chain.native(0), '--group', group];
-    const sent = chain.json('contract', 'send', consensus, 'remove(string)', sealers[3].nodeID, ...stranger);
-    assert(sent.receipt.output === notAuthorised, `the contract answers ${sent.receipt.output}`);
+    expectOutput(1, /permission denied \(-50000\)/, 'contract', 'send', consensus, 'remove(string)', sealers[3].nodeID, ...stranger);
     assert((await rpc(chain.native(0), 'getSealerList', group, '')).length === 4, 'nobody was removed');
 
     // Each owner has only his own node's folder.

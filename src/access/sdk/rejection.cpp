@@ -34,10 +34,11 @@ std::string how_to_send_token(net::CredentialSource source) {
   const std::string file = net::setting_name(token_file, source);
   if (source == net::CredentialSource::config_file) return fmt::format("give an API key or token with {}", file);
   const bool is_for_directory = source == net::CredentialSource::environment;
-  return fmt::format("give an API key or token{} with {} or {}{}", is_for_directory ? " from this node's policy" : "",
-                     file, net::setting_name(token, source),
-                     is_for_directory ? ", or run the command as the node's user"
-                                      : "; the node's user can pass the file rpc.token from the directory of the node or RPC service");
+  return fmt::format(
+      "give an API key or token{} with {} or {}{}", is_for_directory ? " from this node's policy" : "", file,
+      net::setting_name(token, source),
+      is_for_directory ? ", or run the command as the node's user"
+                       : "; the node's user can pass the file rpc.token from the directory of the node or RPC service");
 }
 
 }  // namespace
