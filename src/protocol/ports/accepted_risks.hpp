@@ -1,8 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
 // How a transaction says which risks its sender accepts (docs/operate/risks.md). Each risk is one more word after the
-// call's arguments: the text "accept:NAME", padded with zeros. Contracts ignore these words, so they are signed and
-// recorded, pass through wallets and nodes of any version, and matter only to the node that admits the transaction.
+// call's arguments: the text "accept:NAME", padded with zeros. The words are signed and recorded, and pass through
+// wallets and nodes of any version. The node that admits the transaction checks them. Contracts ignore them, except
+// that precompiled::confirmed_value() looks for "accept:irreversible", so that spelling must never change.
 #pragma once
 
 #include "base/risk.hpp"
