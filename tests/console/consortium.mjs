@@ -13,7 +13,7 @@ export async function withConsortium(body) {
   await forEach(name => `hanse org new ${name} --name ${name}`);
   for (const [i, name] of ['bank-a', ...kOrganisations].entries()) {
     const ports = ['console', 'web3', 'rpc', 'p2p'].map((kind, k) => `--${kind}-port ${base + 10 * i + 2 * k}`);
-    await shell(`hanse node request ${name} --host 127.0.0.1 ${ports.join(' ')}`);
+    await shell(`hanse node request ${name} --host 127.0.0.1 --remote-clients open ${ports.join(' ')}`);
   }
   await forEach(name => `hanse chain assemble ${name} */*.request`);
   appendFileSync(join(scratch, 'bank-a/node0/config.ini'), '\n[console]\nenabled = yes\nanonymous = admin\nindex = transactions\n');

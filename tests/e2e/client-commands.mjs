@@ -278,7 +278,7 @@ await accept('client commands on a Pro site', { nodes: 1, form: 'pro', args: ['-
   await checkStandby(chain, token);
 });
 
-await accept('a new chain passes each production check that needs no decision', { form: 'air', funded: false, hasOwnIds: true }, async chain => {
+await accept('a new chain passes each production check that needs no decision', { form: 'air', funded: false, hasOwnIds: true, hasPolicy: true }, async chain => {
   const failedChecks = () => {
     const { nodes } = JSON.parse(attempt('doctor', '--production', join(chain.dir, 'node0'), '-o', 'json').output);
     const subjects = nodes[0].findings.map((/** @type {any} */ one) => one.subject);
@@ -286,9 +286,16 @@ await accept('a new chain passes each production check that needs no decision', 
   };
   chain.start();
   await until('the nodes are connected', 30_000, () => chain.status().every((/** @type {any} */ node) => node.peers === 3));
-  assert.deepEqual(failedChecks(), ['organisations', 'keys', 'encryption', 'access', 'audit', 'backups']);
-  chain.run('client', 'init', chain.dir);
   assert.deepEqual(failedChecks(), ['organisations', 'keys', 'encryption', 'backups']);
+
+  // The owner's commands find the token. A tunnel is another program, so they do not send the token there.
+  await expectStatus(chain, undefined, 401);
+  expectOutput(0, /"number"/, 'block', 'show', '0', '--rpc', `http://127.0.0.1:${chain.ports.web3}`, '-o', 'json');
+  const tunnel = createServer(socket => pipeline(socket, connect(chain.ports.web3, '127.0.0.1'), socket, () => {})).listen(0, '127.0.0.1');
+  await once(tunnel, 'listening');
+  const { port } = /** @type {import('node:net').AddressInfo} */ (tunnel.address());
+  await assert.rejects(chain.jsonLater('block', 'show', '0', '--rpc', `http://127.0.0.1:${port}`), (/** @type {any} */ error) => /API key or token/.test(error.stdout + error.stderr));
+  tunnel.close();
 });
 
 // No machine has this address (RFC 5737), so a node that passes the guard fails to bind it and exits.

@@ -17,7 +17,7 @@ bool is_jwt(std::string_view token);  // Returns true for any token that is neit
 class Directory {
  public:
   // `budgets` and `metrics` must outlive the directory. The wallet login is taken from `previous` if its settings are
-  // unchanged, so that used nonces stay used. `owner_key` is the hash of the owner's token (owner_token.hpp).
+  // unchanged, so that used nonces stay used. `owner_key` is the hash of the owner's token (net/client).
   Directory(Policy policy, const Hash& owner_key, Budgets& budgets, Registry& metrics, const Directory* previous);
 
   const Policy& policy() const { return policy_; }

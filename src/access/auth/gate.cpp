@@ -6,12 +6,12 @@
 
 #include "access/auth/address_limits.hpp"
 #include "access/auth/directory.hpp"
-#include "access/auth/owner_token.hpp"
 #include "access/auth/policy/api_key.hpp"
 #include "access/auth/policy/policy_file.hpp"
 #include "access/auth/policy_history.hpp"
 #include "access/auth/tokens/issuers.hpp"
 #include "base/utc_time.hpp"
+#include "net/client/owner_token.hpp"
 #include "net/io.hpp"
 #include "os/files.hpp"
 
@@ -45,7 +45,7 @@ bool has_same_rights(const Caller& a, const Caller& b) {
 Hash write_owner_token(const std::string& directory, const Log& log) {
   const std::string token = new_api_key();
   if (directory.empty()) return hash_of_key(token);
-  if (const auto written = write_small_file(owner_token_file(directory), token + "\n", kSecretMode, false); !written)
+  if (const auto written = write_small_file(net::owner_token_file(directory), token + "\n", kSecretMode, false); !written)
     log.warn("under an access policy, commands will need an API key: {}", written.error().text);
   return hash_of_key(token);
 }

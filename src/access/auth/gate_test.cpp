@@ -9,11 +9,11 @@
 
 #include "access/auth/address_range.hpp"
 #include "access/auth/audit/audit_search.hpp"
-#include "access/auth/owner_token.hpp"
 #include "access/auth/policy/api_key.hpp"
 #include "base/encoding/base64.hpp"
 #include "base/temporary_folder.hpp"
 #include "base/text_encoding.hpp"
+#include "net/client/owner_token.hpp"
 #include "net/tls/tls.hpp"
 #include "os/files.hpp"
 

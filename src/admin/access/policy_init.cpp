@@ -27,7 +27,7 @@ Result<void> plan_first_policy(PolicyHolder& holder, bool only_logs, PolicyPlan&
     plan.files.push_back(config.files().front());
     plan.summaries[holder.process.folder] = fmt::format("enabled the existing {}", kPolicyFile);
   }
-  if (node::path_exists(path)) {
+  if (node::path_exists(path) && read_small_file(path) != new_node_policy()) {
     TRY(load_policy(path));
     return {};
   }

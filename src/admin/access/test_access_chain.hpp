@@ -28,7 +28,7 @@ std::string error_text_of(const Result<T>& result) {
 class TestAccessChain {
  public:
   explicit TestAccessChain(SitePlan site = {}, Suite certificates = Suite::standard) {
-    ChainPlan plan{.groups = {{"group0"}}, .node_count = 2};
+    ChainPlan plan{.groups = {{"group0"}}, .node_count = 2, .fund_test_accounts = true};
     plan.site = std::move(site);
     plan.certificates = certificates;
     EXPECT_EQ(error_text_of(write_chain(plan, at())), "");

@@ -91,8 +91,7 @@ Result<void> write_chain_files(node::FolderWriter& writer, const ChainPlan& plan
     }
   }
   for (std::size_t i = 0; i < plan.node_count; ++i)
-    writer.file(node_name(i) + "/config.ini", to_text(planned_config(plan, (writer.root() / node_name(i)).string(), i)),
-                kPublicMode);
+    write_node_config(writer, node_name(i) + "/", planned_config(plan, (writer.root() / node_name(i)).string(), i));
   if (!plan.site.has_services() || writer.error()) return {};
   return split_nodes(writer.root().string(), plan.site);
 }

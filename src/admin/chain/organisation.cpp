@@ -75,7 +75,7 @@ Result<void> write_node(node::FolderWriter& writer, const Organisation& organisa
     writer.file(at + "node.key", to_pem(keys[i].node), kSecretMode);
     writer.link(at + "governor.pem", "../../../" + governor_file(request.groups[i].suite));
   }
-  writer.file("config.ini", to_text(config), kPublicMode);
+  write_node_config(writer, "", config);
   return writer.error() ? Result<void>() : record_node_certificate(organisation.folder, writer.root());
 }
 

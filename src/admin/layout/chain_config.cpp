@@ -4,11 +4,14 @@
 
 #include <set>
 
+#include "admin/layout/policy_holders.hpp"
+#include "admin/layout/starter_policy.hpp"
 #include "base/check.hpp"
 #include "base/hex.hpp"
 #include "client/requests/test_accounts.hpp"
 #include "net/address.hpp"
 #include "node/config/memory_budget.hpp"
+#include "os/files.hpp"
 #include "protocol/chain_name.hpp"
 #include "protocol/rotation.hpp"
 
@@ -149,6 +152,7 @@ node::NodeConfig planned_config(const ChainPlan& plan, const std::string& folder
   if (plan.wasm_port != 0) config.rpc.wasm_port = port(plan.wasm_port);
   config.rpc.console_port = port(plan.console_port);
   config.rpc.secures_remote_clients = plan.secures_remote_clients;
+  if (plan.secures_remote_clients && !plan.is_test_chain()) config.rpc.access_policy_file = folder + "/" + kPolicyFile;
   config.rpc.allowed = net::OriginPolicy::local_only();
   if (plan.allows_any_origin) {
     const std::vector<std::string> any{"*"};
@@ -163,6 +167,11 @@ node::NodeConfig planned_config(const ChainPlan& plan, const std::string& folder
   config.history_blocks = plan.history_blocks;
   if (!plan.log_file.empty()) config.log.file = folder + "/" + plan.log_file;
   return config;
+}
+
+void write_node_config(node::FolderWriter& writer, const std::string& prefix, const node::NodeConfig& config) {
+  if (!config.rpc.access_policy_file.empty()) writer.file(prefix + kPolicyFile, new_node_policy(), kSecretMode);
+  writer.file(prefix + "config.ini", to_text(config), kPublicMode);
 }
 
 std::string node_name(std::size_t index) { return fmt::format("node{}", index); }

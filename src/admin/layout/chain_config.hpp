@@ -4,6 +4,7 @@
 #pragma once
 
 #include "admin/layout/chain_files.hpp"
+#include "node/journal/folder_writer.hpp"
 #include "protocol/genesis.hpp"
 
 namespace hanse::admin {
@@ -27,6 +28,9 @@ Result<std::string> chain_id_of(const node::NodeConfig& config);
 
 // Returns the configuration of node `index` in `folder`, for a chain whose nodes are all on this machine.
 node::NodeConfig planned_config(const ChainPlan& plan, const std::string& folder, std::size_t index);
+// Writes the result of planned_config(), and the access policy that it names. `prefix` is the node's directory within
+// the writer's, with a final slash, or is empty.
+void write_node_config(node::FolderWriter& writer, const std::string& prefix, const node::NodeConfig& config);
 
 std::string node_name(std::size_t index);  // "node0"
 

@@ -3,9 +3,7 @@
 #include "admin/layout/local_access.hpp"
 
 #include <algorithm>
-#include <filesystem>
 
-#include "access/auth/owner_token.hpp"
 #include "access/auth/policy/api_key.hpp"
 #include "access/auth/policy/policy_file.hpp"
 #include "access/auth/tokens/jwt.hpp"
@@ -14,6 +12,7 @@
 #include "base/utc_time.hpp"
 #include "crypto/x509/x509.hpp"
 #include "keys/pem_file.hpp"
+#include "net/client/owner_token.hpp"
 #include "node/config/node_config.hpp"
 #include "os/files.hpp"
 
@@ -49,17 +48,6 @@ std::string token_for(const auth::Policy& policy, const net::ClientCredentials& 
   const std::string text = offered.token_file.empty() ? offered.token : read_text_file(offered.token_file).value_or("");
   const std::string_view token = trimmed(text);
   return !token.empty() && is_meant_for(policy, token) ? std::string(token) : "";
-}
-
-// Returns an empty path unless this user can read a token that the directory's latest process wrote. After a rollback,
-// the file is older than node.pid, and the process would reject the token instead of applying its own rules.
-std::string current_owner_token_file(const std::string& folder) {
-  std::string path = auth::owner_token_file(folder);
-  std::error_code ignored;  // A missing file has the earliest time.
-  const bool is_current = std::filesystem::last_write_time(path, ignored) >=
-                          std::filesystem::last_write_time(folder + "/node.pid", ignored);
-  if (!is_current || !read_small_file(path)) path.clear();
-  return path;
 }
 
 std::string certificate_name(const std::string& path) {
@@ -101,7 +89,7 @@ std::string local_url(const rpc::RpcConfig& config, std::uint16_t port, bool is_
 
 net::ServerUrl local_native_url(const std::string& folder, const rpc::RpcConfig& listener, const rpc::RpcConfig& node,
                                 const net::ClientCredentials& offered) {
-  net::ClientCredentials chosen{.token_file = current_owner_token_file(folder),
+  net::ClientCredentials chosen{.token_file = net::current_owner_token_file(folder),
                                 .source = net::CredentialSource::environment};
   const bool is_loopback = listens_on_loopback(listener);
   bool needs_tls = !native_port_allows_plain(listener);

@@ -63,4 +63,10 @@ classes = status, read, subscribe
   return fmt::format(kText, only_logs ? "log" : "enforce");
 }
 
+std::string new_node_policy() {
+  constexpr std::string_view kExample = "# certificates = app";
+  std::string text = starter_policy(false);
+  return text.replace(text.find(kExample), kExample.size(), "certificates = admin");
+}
+
 }  // namespace hanse::admin

@@ -7,10 +7,10 @@
 #include <filesystem>
 #include <fstream>
 
-#include "access/auth/owner_token.hpp"
 #include "access/auth/policy/api_key.hpp"
 #include "admin/process/node_client.hpp"
 #include "base/temporary_folder.hpp"
+#include "net/client/owner_token.hpp"
 
 namespace hanse::admin {
 namespace {
@@ -42,7 +42,7 @@ TEST_F(LocalAccess, SendsAKeyOnlyToANodeThatListsIt) {
 }
 
 TEST_F(LocalAccess, SendsTheOwnersTokenUnlessTheUserOffersAKey) {
-  const std::string file = auth::owner_token_file(folder.path());
+  const std::string file = net::owner_token_file(folder.path());
   std::ofstream(file) << auth::new_api_key();
   EXPECT_EQ(url_with({}).credentials.token_file, file);
   EXPECT_EQ(url_with({.token = auth::new_api_key()}).credentials.token_file, file);
@@ -53,7 +53,7 @@ TEST_F(LocalAccess, SendsTheOwnersTokenUnlessTheUserOffersAKey) {
 }
 
 TEST_F(LocalAccess, SendsNoTokenThatAnEarlierProcessLeftBehind) {
-  const std::string file = auth::owner_token_file(folder.path());
+  const std::string file = net::owner_token_file(folder.path());
   std::ofstream(folder.path() / "node.pid") << 1;
   std::ofstream(file) << auth::new_api_key();
   EXPECT_TRUE(url_with({}).credentials.has_token());

@@ -83,6 +83,9 @@ std::string as_text(const NewChainOptions& options, const ChainPlan& plan) {
     text += fmt::format(
         "  {} can use this chain's CA, node and governor keys through the console\n",
         plan.console.anonymous_role == node::ConsoleRole::admin ? "every user of this machine" : "administrators");
+  if (plan.secures_remote_clients && !plan.is_test_chain())
+    text += fmt::format("  applications need a client certificate, or a key: hanse client add {} NAME --role app\n",
+                        options.folder);
   if (plan.fund_test_accounts)
     text += "  ten test accounts have 10,000 coins each; their keys are public, so use them for development only\n";
   return text + fmt::format("next: hanse chain start {}", options.folder);

@@ -94,9 +94,8 @@ void add_wasm_port_option(Command& app, ChainPlan& plan) {
 void add_remote_clients_option(Command& app, const std::function<void(bool)>& set, const std::string& otherwise) {
   app.add_option_function(
          "--remote-clients", [set](const std::string& choice) { set(choice == "secured"); },
-         "secured requires an access policy and Web3 TLS on non-loopback RPC ports; open removes "
-         "this requirement; "
-         "default: " +
+         "secured requires an access policy, and Web3 TLS on non-loopback RPC ports; open serves every client "
+         "without them; default: " +
              otherwise)
       ->one_of_ignoring_case({"secured", "open"});
 }

@@ -5,6 +5,8 @@
 #include <cstdlib>
 #include <filesystem>
 
+#include "net/client/owner_token.hpp"
+
 namespace hanse::net {
 namespace {
 
@@ -49,6 +51,16 @@ ServerUrl with_defaults(ServerUrl server, const ClientCredentials& defaults) {
     given.token_file = defaults.token_file;
   }
   if (split->url.is_https) fill_tls_settings(given, defaults);
+  return server;
+}
+
+ServerUrl with_environment(ServerUrl server) {
+  server = with_defaults(std::move(server), credentials_in_environment());
+  const auto split = split_url(server.text);
+  ClientCredentials& given = server.credentials;
+  if (split && is_loopback_host(split->url.host) && !split->has_secret() && !given.has_token() &&
+      !given.has_certificate())
+    given.token_file = find_owner_token_file(split->url.port);
   return server;
 }
 

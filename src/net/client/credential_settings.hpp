@@ -51,9 +51,8 @@ std::string setting_name(CredentialId id, CredentialSource source);
 ClientCredentials credentials_in_environment();
 // Fills in from `defaults` what the URL and its credentials leave open. TLS settings apply only to an https URL.
 ServerUrl with_defaults(ServerUrl server, const ClientCredentials& defaults);
-inline ServerUrl with_environment(ServerUrl server) {
-  return with_defaults(std::move(server), credentials_in_environment());
-}
+// Fills in the variables. If that leaves no credential, and this user runs the node at the URL, adds its owner's token.
+ServerUrl with_environment(ServerUrl server);
 
 // Reads the keys of one section. Paths are relative to `directory`.
 ClientCredentials read_credentials(ConfigFile& file, std::string_view section, const std::string& directory);

@@ -93,11 +93,11 @@ export class Chain {
   startedServers;
 
   // `room`: for so many nodes that join later, whose ports follow. Without `funded` nobody has coins, and a committee governs.
-  // Its Ethereum chain ID is 20200, and its 2.x chain ID is 1, unless it `hasOwnIds`.
+  // Its Ethereum chain ID is 20200, and its 2.x chain ID is 1, unless it `hasOwnIds`. Its clients need no credential unless it `hasPolicy`.
   // With `--form pro` every program that makes a chain gives each node two RPC services and two gateways, with `--form max`
   // also two executors, a standby and TiKV; `--consensus` is its kind. With `--tlcp` its nodes have SM2 certificates and dial with TLCP.
   static async make({ nodes = 4, room = 0, funded = true, args = [], program = hanse, form = option('form', 'air'), consensus = option('consensus', 'pbft'),
-    withoutFeatures = [], hasOwnIds = false } = {}) {
+    withoutFeatures = [], hasOwnIds = false, hasPolicy = false } = {}) {
     const chain = new Chain();
     chain.program = program;
     chain.form = form;
@@ -110,6 +110,7 @@ export class Chain {
       args = ['--sm', ...(args.includes('--group') ? args.map(keepSuite) : [...args, '--group', 'group0:standard'])];
     }
     if (!funded && !hasOwnIds) args = [...args, '--web3-chain-id', '20200', ...(args.includes('--fisco2') ? ['--chain', '1'] : [])];
+    if (!funded && !hasPolicy) args = [...args, '--remote-clients', 'open'];
     if (consensus !== 'pbft') args = [...args, '--consensus', consensus];
     if (form !== 'air') args = [...args, '--form', form, '--site-port', String(await freePorts(28500, (form === 'max' ? 20 : 10) * (nodes + room)))];
     if (form === 'max') args = [...args, ...Object.entries(await chain.servers()).flatMap(([name, { address }]) => [`--${name}`, address])];

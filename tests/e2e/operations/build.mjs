@@ -20,7 +20,7 @@ export async function createOrganisation(network) {
   const name = network.newName('bank'), dir = join(network.dir, name), owner = { name, dir, caDir: dir };
   [owner.account] = (await network.json('org', 'new', dir, '--name', name)).governors;
   const index = network.nodes.length + network.expelledNodes.length;
-  const { request, groups } = await network.json('node', 'request', dir, '--host', '127.0.0.1', ...portOptions(network, index));
+  const { request, groups } = await network.json('node', 'request', dir, '--host', '127.0.0.1', '--remote-clients', 'open', ...portOptions(network, index));
   return Object.assign(new Node(owner, 'node0'), { request, id: groups[0].node_id });
 }
 
@@ -31,7 +31,7 @@ async function createConsortium(network, count, consensus) {
 
 async function createChain(network, count, consensus) {
   const dir = join(network.dir, 'chain'), owner = { name: 'chain', dir, caDir: dir };
-  await network.run('chain', 'new', dir, '--nodes', count, ...portOptions(network, 0), ...consensusOptions(consensus));
+  await network.run('chain', 'new', dir, '--nodes', count, '--remote-clients', 'open', ...portOptions(network, 0), ...consensusOptions(consensus));
   for (let i = 0; i < count; i++) network.nodes.push(new Node(owner, `node${i}`));
   if (network.random.percent(50))
     await network.run('channel', 'new', 'mychannel', '--dir', dir, '--fabric-port', await freeFabricPort(count), '--consensus', network.random.pick(['pbft', 'raft']),

@@ -54,7 +54,7 @@ export class Network {
     for (const [i, group] of groups.entries())
       this.senders[this.groups[i]] = (await this.run(`hanse account new ${group.endsWith(':sm') ? '--sm' : ''}`)).match(/0x\w{40}/)[0];
     if (banks) await this.assemble(banks, options);
-    else await this.run(`hanse chain new mychain ${this.groupOptions} ${options}`);
+    else await this.run(`hanse chain new mychain --remote-clients open ${this.groupOptions} ${options}`);
     if (!banks) this.nodes = [0, 1, 2, 3].map(i => new Node('mychain', `node${i}`, i));
     await Promise.all(this.owners.map(owner => this.run(`hanse chain start ${owner}`)));
     this.margin = Math.floor((this.nodes.length - 1) / (options.includes('raft') ? 2 : 3));
@@ -66,7 +66,7 @@ export class Network {
       const owner = `bank-${'abcd'[i]}`;
       await this.run(`hanse org new ${owner} --name ${owner}`);
       for (let k = 0; k < count; k++) {
-        await this.run(`hanse node request ${owner} --host 127.0.0.1 ${portOptions(10 * i)} ${this.groupOptions}`);
+        await this.run(`hanse node request ${owner} --host 127.0.0.1 --remote-clients open ${portOptions(10 * i)} ${this.groupOptions}`);
         this.nodes.push(new Node(owner, `node${k}`, 10 * i + k));
       }
     }

@@ -77,7 +77,7 @@ async function addOrganisation(network, name, program) {
   const node = new HostedNode(owner, 'node0');
   network.nodes.push(node);
   [owner.account] = (await network.json('org', 'new', dir, '--name', name)).governors;
-  const { request, groups } = await network.json('node', 'request', dir, '--host', owner.host);
+  const { request, groups } = await network.json('node', 'request', dir, '--host', owner.host, '--remote-clients', 'open');
   Object.assign(node, { request, id: groups[0].node_id });
 }
 

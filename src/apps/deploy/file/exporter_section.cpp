@@ -4,9 +4,9 @@
 
 #include <algorithm>
 
-#include "access/auth/owner_token.hpp"
 #include "apps/export/service/config.hpp"
 #include "net/address.hpp"
+#include "net/client/owner_token.hpp"
 #include "net/client/server_url.hpp"
 #include "node/config/config_edit.hpp"
 
@@ -63,7 +63,7 @@ void connect_to_node(ProcessDraft& draft, const Deployment& deployment) {
     process.source = source->name;
     draft.set("source", "url", "http://" + net::to_text({host, port.number}));
     if (has_access_policy(*source, deployment))
-      draft.set("source", "token_file", auth::owner_token_file("../" + source->name));
+      draft.set("source", "token_file", net::owner_token_file("../" + source->name));
     return;
   }
   for (const auto& [source, port] : ports) {

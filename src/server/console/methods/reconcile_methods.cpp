@@ -5,10 +5,10 @@
 #include <fstream>
 
 #include "access/auth/gate.hpp"
-#include "access/auth/owner_token.hpp"
 #include "base/encoding/base64.hpp"
 #include "base/text_encoding.hpp"
 #include "net/address.hpp"
+#include "net/client/owner_token.hpp"
 #include "net/client/server_url.hpp"
 #include "server/console/methods.hpp"
 #include "server/console/reconcile_job.hpp"
@@ -74,7 +74,7 @@ Result<std::string> own_source_section(const Call& call) {
     std::string text = fmt::format("[source]\nurl = http://{}\n", net::to_text({host, port}));
     if (!uses_web3) text += fmt::format("group = {}\n", call.ledger.id());
     if (is_loopback && call.node.gate != nullptr && call.node.gate->has_policy())
-      text += fmt::format("token_file = {}\n", auth::owner_token_file(folder));
+      text += fmt::format("token_file = {}\n", net::owner_token_file(folder));
     return text;
   }
   return fail(Code::not_supported, "this node has no RPC port that serves the group");
