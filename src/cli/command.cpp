@@ -13,12 +13,14 @@
 #include <utility>
 
 #include "access/rpc/version.hpp"
+#include "base/check.hpp"
 #include "base/text_encoding.hpp"
 #include "cli/parser/command_errors.hpp"
 #include "cli/parser/risks.hpp"
 #include "cli/shell/address_options.hpp"
 #include "client/requests/unseen_payment.hpp"
 #include "codec/json_writer.hpp"
+#include "codec/verdict_json.hpp"
 
 namespace hanse::cli {
 namespace {
@@ -151,6 +153,21 @@ void check_dev_command(const CLI::App& root, const Words& words) {
 
 }  // namespace
 
+Answer apply_verdict(Answer answer) {
+  if (!answer.verdict) return answer;
+  const Verdict verdict = *std::exchange(answer.verdict, std::nullopt);
+  if (!verdict.has_passed() && answer.exit_code == kDone) answer.exit_code = kFailed;
+  for (const std::string& what : verdict.unchecked()) {
+    if (!answer.text.empty() && !answer.text.ends_with('\n')) answer.text += '\n';
+    answer.text += "INCOMPLETE: " + what;
+  }
+  CHECK(answer.json.starts_with('{') && answer.json.ends_with('}'));
+  JsonWriter json;
+  json.raw(std::string_view(answer.json).substr(0, answer.json.size() - 1));
+  answer.json = write_verdict(json, verdict).end_object().take();
+  return answer;
+}
+
 Result<Answer> without_output(const Result<void>& result) { return result ? Result<Answer>() : pass(result); }
 
 void print_output(const std::string& line) { print(stdout, line); }
@@ -215,7 +232,7 @@ int Commands::run(int argc, const char* const* argv) {
     return kUsage;
   }
   const Format format = format_ == "json" ? Format::json : Format::text;
-  const auto answer = chosen_(format);
+  const auto answer = chosen_(format).transform(apply_verdict);
   if (!answer) {
     report("error", answer.error(), format);
     print(stderr, command_accepting(answer.error().risks, typed));

@@ -7,10 +7,12 @@
 
 #include <functional>
 #include <memory>
+#include <optional>
 #include <string>
 
 #include "base/notify.hpp"
 #include "base/result.hpp"
+#include "base/verdict.hpp"
 #include "cli/parser/options.hpp"
 
 namespace hanse::admin {}
@@ -31,7 +33,13 @@ struct Answer {
   std::string text;
   std::string json;      // one value
   ExitCode exit_code = kDone;   // kFailed: the answer itself is that something is wrong
+  // Every command that checks, verifies, backs up or reports health sets this. It is added to the text and to the JSON
+  // object. Unless it has passed, the command exits with kFailed, or with `exit_code` if that is another failure.
+  std::optional<Verdict> verdict = {};
 };
+
+// Returns the answer as it is printed: with its verdict in the text, the JSON and the exit code.
+Answer apply_verdict(Answer answer);
 
 using Action = std::function<Result<Answer>(Format format)>;
 

@@ -5,9 +5,12 @@
 // force, so no check waits for a policy. All servers listen on loopback.
 import assert from 'node:assert/strict';
 import { spawnSync } from 'node:child_process';
+import { once } from 'node:events';
 import { appendFileSync, existsSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
+import { connect, createServer } from 'node:net';
 import { userInfo } from 'node:os';
 import { join } from 'node:path';
+import { pipeline } from 'node:stream';
 import { Socket, allLogs, callWith, configureRpc, kAccessDenied, sendReload } from './harness/access.mjs';
 import { accept, freePorts, hanse, until } from './harness/chain.mjs';
 import { startEtcd } from './harness/site/servers.mjs';

@@ -28,7 +28,7 @@ Result<LocalGroup> find_local_group(const std::string& folder, const std::string
                 id.empty() ? "" : " for group " + id);
   LocalGroup group{.id = id.empty() ? running->config.groups.front().id : id};
   group.chain_id = TRY(chain_id_of(running->config));
-  group.client = TRY(client::connect_native(*url, group.id));
+  group.client = TRY(client::connect_native(*url, group.id, client::IfStale::read_local_head));
   group.members = TRY(ask_members(*url, group.id));
   group.head = TRY(ask_status(*url, group.id)).block_number;
   group.nodes = std::move(nodes);
@@ -42,7 +42,7 @@ Result<std::vector<KeyPair>> keys_of_sealers(const LocalGroup& group) {
     const node::GroupFolder* part = group.part_of(node);
     const auto url = native_url(node.config);
     if (part == nullptr || !is_node_running(node) || !url) continue;
-    const auto client = TRY(client::connect_native(*url, group.id));
+    const auto client = TRY(client::connect_native(*url, group.id, client::IfStale::read_local_head));
     if (const auto count = ask_act_count(*client); !count)
       return fail(count.error(), "{}: {}; upgrade all nodes of the group first", node.folder, count.error().text);
     const auto key = TRY(load_key_file(part->key_file));

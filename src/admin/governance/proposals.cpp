@@ -139,7 +139,7 @@ Result<GovernedGroup> connect_to_group(const ProposalRequest& request) {
   }
   GovernedGroup group{.url = net::with_environment(request.rpc), .id = request.group};
   if (group.id.empty()) group.id = query_default_group(group.url);
-  group.client = TRY(client::connect_native(group.url, group.id));
+  group.client = TRY(client::connect_native(group.url, group.id, client::IfStale::read_local_head));
   return group;
 }
 

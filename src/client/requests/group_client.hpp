@@ -67,7 +67,11 @@ class GroupClient {
 };
 
 Result<std::unique_ptr<GroupClient>> connect_web3(const net::ServerUrl& url);
-Result<std::unique_ptr<GroupClient>> connect_native(const net::ServerUrl& url, const std::string& group);
+// What a call does on a node that is not current. For diagnosis and recovery, it reads that node's last block, and the
+// caller must mark the result as stale.
+enum class IfStale : std::uint8_t { fail, read_local_head };
+Result<std::unique_ptr<GroupClient>> connect_native(const net::ServerUrl& url, const std::string& group,
+                                                    IfStale if_stale = IfStale::fail);
 inline std::string url_of(const Endpoint& endpoint) {
   if (!endpoint.url.empty()) return endpoint.url;
   return endpoint.group.empty() ? "http://127.0.0.1:8545" : "http://127.0.0.1:20200";

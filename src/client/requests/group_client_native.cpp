@@ -24,7 +24,8 @@ std::int64_t number_member(const Json& object, const char* key, std::int64_t oth
 
 class NativeGroupClient : public GroupClient {
  public:
-  NativeGroupClient(RpcTransport rpc, std::string group) : rpc_(std::move(rpc)), group_(std::move(group)) {}
+  NativeGroupClient(RpcTransport rpc, std::string group, IfStale if_stale)
+      : rpc_(std::move(rpc)), group_(std::move(group)), if_stale_(if_stale) {}
 
   Result<void> learn() {
     const auto info = TRY(ask("getGroupInfo", Json::array()));
@@ -68,7 +69,15 @@ class NativeGroupClient : public GroupClient {
   }
 
   Result<Bytes> call(const Order& order) override {
-    const auto answer = TRY(ask("call", Json::array({"", order.to ? to_hex0x(*order.to) : "", to_hex0x(order.input)})));
+    Json params = Json::array({"", order.to ? to_hex0x(*order.to) : "", to_hex0x(order.input)});
+    auto asked = ask("call", params);
+    if (!asked && asked.error().rpc_code == std::to_underlying(Code::not_current) &&
+        if_stale_ == IfStale::read_local_head) {
+      params.push_back(nullptr);
+      params.push_back(TRY(ask("getBlockNumber", Json::array({""}))));
+      asked = ask("call", params);
+    }
+    const Json answer = TRY(std::move(asked));
     const std::int64_t status = number_member(answer, "status", -1);
     const std::string hex = text_member(answer, "output");
     const auto output = from_hex(hex);
@@ -80,7 +89,8 @@ class NativeGroupClient : public GroupClient {
   Result<std::string> block(const std::string& name) override {
     if (name.size() >= 64) return text("getBlockByHash", Json::array({"", name, false, true}));
     std::string number = name;
-    if (name == "latest") {
+    if (name == "latest") {  // The API has no such word. Reading the state fails unless the node is current.
+      TRY(ask("getCode", Json::array({"", to_hex0x(Address())})));
       const auto head = TRY(ask("getBlockNumber", Json::array({""})));
       number = head.dump();
     }
@@ -110,19 +120,20 @@ class NativeGroupClient : public GroupClient {
 
   RpcTransport rpc_;
   std::string group_;
+  IfStale if_stale_;
   Suite suite_ = Suite::standard;
 };
 
 }  // namespace
 
-Result<std::unique_ptr<GroupClient>> connect_native(const net::ServerUrl& url, const std::string& group) {
+Result<std::unique_ptr<GroupClient>> connect_native(const net::ServerUrl& url, const std::string& group, IfStale if_stale) {
   const auto rpc = std::make_shared<sdk::JsonRpcClient>(url);  // owned by the copies of the transport
   const auto call = [rpc](std::string_view method, const std::string& params) { return rpc->call(method, params); };
-  return connect_native_over({fmt::format("{}", url), call}, group);
+  return connect_native_over({fmt::format("{}", url), call}, group, if_stale);
 }
 
-Result<std::unique_ptr<GroupClient>> connect_native_over(RpcTransport transport, const std::string& group) {
-  auto client = std::make_unique<NativeGroupClient>(std::move(transport), group);
+Result<std::unique_ptr<GroupClient>> connect_native_over(RpcTransport transport, const std::string& group, IfStale if_stale) {
+  auto client = std::make_unique<NativeGroupClient>(std::move(transport), group, if_stale);
   TRY(client->learn());
   return client;
 }

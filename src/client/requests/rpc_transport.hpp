@@ -17,6 +17,7 @@ struct RpcTransport {
   std::function<Result<std::string>(std::string_view method, const std::string& params)> call;
 };
 
-Result<std::unique_ptr<GroupClient>> connect_native_over(RpcTransport transport, const std::string& group);
+Result<std::unique_ptr<GroupClient>> connect_native_over(RpcTransport transport, const std::string& group,
+ IfStale if_stale = IfStale::fail);
 
 }  // namespace hanse::client

@@ -13,6 +13,8 @@
 #include "node/group/admission/change_risks.hpp"
 #include "node/group/group_host_private.hpp"
 #include "node/group/restore.hpp"
+#include "protocol/transactions/any_sender.hpp"
+#include "scheduling/group/startup_check.hpp"
 
 namespace hanse::node {
 namespace {
@@ -212,6 +214,7 @@ bool GroupHost::Impl::tick_if_due() {
   const TimeMs now = clock.now(runtime.steady_ms(), runtime.wall_ms());
   if (now - ticked_ms < kFreshMs) return false;
   ticked_ms = now;
+  ticked_steady_ms = runtime.steady_ms();
   const bool is_deaf =
       config.may_be_copy && core_status.startup_target && misses_peers(ledger->view()->config(), self, peers.facts());
   step(group::Tick{now, clock.overshoot(), is_deaf});
@@ -295,6 +298,7 @@ void GroupHost::Impl::publish_status() {
   metrics.is_sealer.set(status.self ? 1 : 0);
   metrics.pending.set(static_cast<double>(status.pending));
   metrics.halted.set(status.condition == group::Condition::halted ? 1 : 0);
+  metrics.is_current.set(status.head_age.is_current() ? 1 : 0);
   metrics.votes_lost.set(status.condition == group::Condition::votes_lost ? 1 : 0);
   metrics.inbox_size.set(static_cast<double>(inbox.size()));
   metrics.writer_size.set(static_cast<double>(writer->size()));
@@ -308,6 +312,7 @@ void GroupHost::Impl::publish_status() {
   pool_is_full = status.pending >= count_max - count_max / 16;  // a part of it is on its way when it fills
   const std::lock_guard lock(status_mutex);
   core_status = std::move(status);
+  published_ms = ticked_steady_ms;
 }
 
 // ---------------------------------------------------------------------------------------------------------- GroupHost
@@ -443,13 +448,27 @@ GroupHost::Status GroupHost::status() const {
   return {impl_->core_status, std::move(disk_trouble)};
 }
 
+group::HeadAge GroupHost::head_age() const {
+  if (impl_->config.genesis.config.features.has(kAnySender)) return {0, 0};  // A development chain makes every block.
+  const std::lock_guard lock(impl_->status_mutex);
+  return impl_->core_status.head_age.after(impl_->runtime.steady_ms() - impl_->published_ms);
+}
+
+bool GroupHost::is_meeting_peers() const {
+  return impl_->runtime.steady_ms() - impl_->opened_ms < group::StartupCheck::kListenMs + 2'000;
+}
+
 bool GroupHost::is_serving() const {
   const Status now = status();
-  if (!view()->has_state()) return false;
+  if (!view()->has_state() || (!head_age().is_current() && !is_meeting_peers())) return false;
   return now.core.condition != group::Condition::halted && now.disk_trouble.empty() && !impl_->hears_everybody();
 }
 
-std::vector<port::Problem> GroupHost::problems() const { return impl_->monitor.health(status().core).problems; }
+std::vector<port::Problem> GroupHost::problems() const {
+  group::GroupStatus core = status().core;
+  core.head_age = head_age();
+  return impl_->monitor.health(core).problems;
+}
 
 std::optional<Error> GroupHost::broken_store() const { return impl_->ledger->broken(); }
 Result<void> GroupHost::copy_store(const std::string& to) const { return impl_->ledger->copy_to(to); }

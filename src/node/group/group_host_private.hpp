@@ -127,6 +127,8 @@ struct GroupHost::Impl final : CoreHost {
   std::atomic<bool> is_isolated{false};     // No member has been connected for a while.
   mutable std::mutex status_mutex;
   group::GroupStatus core_status;
+  TimeMs published_ms = 0;  // the steady time of `core_status`
+  const TimeMs opened_ms = runtime.steady_ms();
 
   // ---- the group thread's
   std::unique_ptr<group::GroupCore> core;
@@ -147,6 +149,7 @@ struct GroupHost::Impl final : CoreHost {
   std::optional<TimeMs> member_seen_ms;
   NodeClock clock;
   TimeMs ticked_ms = 0, active_ms = 0, expired_ms = 0;
+  TimeMs ticked_steady_ms = 0;
   BlockNumber index_logs_at = 0;  // when the chain is that long; highest: a job is at it
 
   // ---- the other threads, the last to start and the first to stop at the end

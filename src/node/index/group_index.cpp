@@ -43,9 +43,12 @@ Result<void> add_calls(const Node& node, const port::BlockView& block, const Log
 
 Result<bool> reports_decimals(const Node& node, Suite suite, const Address& contract) {
   const Hash hash = hash_of(suite, as_bytes("decimals()"));
-  const port::CallContract call{
-      .to = contract, .input = to_bytes(BytesView(hash).first(4)), .gas_limit = kTokenInfoGas};
-  const auto result = port::ask(node, call);
+  port::CallContract call{.to = contract, .input = to_bytes(BytesView(hash).first(4)), .gas_limit = kTokenInfoGas};
+  auto result = port::ask(node, call);
+  if (!result && result.error().code == Code::not_current) {  // The index also follows a node that is catching up.
+    call.at = TRY(port::ask(node, port::GetHead{})).number;
+    result = port::ask(node, call);
+  }
   if (!result && result.error().code != Code::execution_failed) return pass(result);
   return result && result->status == 0 && decode_token_decimals(result->output).has_value();
 }
@@ -260,8 +263,10 @@ void GroupIndex::run() {
 }
 
 void GroupIndex::serve(std::deque<Job> jobs, const Result<bool>& is_current) {
+  if (jobs.empty()) return;
+  const auto head = is_current ? port::ask(node_, port::GetHead{.must_be_current = true}) : pass(is_current);
   for (Job& job : jobs)
-    if (!is_current) job(pass(is_current));
+    if (!head) job(pass(head));
     else if (!*is_current)
       job(fail(Code::unreachable, "the index is being built and has reached block {}", head_ ? head_->number : 0));
     else job(store_->snapshot().get());
@@ -307,7 +312,9 @@ Result<bool> GroupIndex::follow() {
   const auto chain = TRY(port::ask(node_, port::GetHead{}));
   if (head_ && head_->depth == config_.depth && head_->hash == chain.hash && !needs_backfill()) return true;
   const auto known = head_ ? port::ask(node_, port::GetBlock{head_->number}) : port::BlockView();
-  if (!known && known.error().code != Code::not_found && known.error().code != Code::not_supported) return pass(known);
+  if (!known && known.error().code != Code::not_found && known.error().code != Code::not_supported &&
+      known.error().code != Code::not_current)
+    return pass(known);
   if (!known || head_ != index::Head{config_.depth, known->header.number, known->hash}) TRY(reset_index());
   if (needs_backfill()) TRY(backfill_tokens());
   TRY(add_blocks(chain.number));

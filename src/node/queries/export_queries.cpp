@@ -99,7 +99,7 @@ void ExportCache::expire() {
 std::shared_ptr<ExportCache> make_export_cache() { return std::make_shared<ExportCache>(); }
 
 Result<Bytes> export_chunk(const ViewPtr& view, const port::ExportRequest& request, ExportCache& cache,
-                           const ExportLimits& limits) {
+                           const ExportLimits& limits, const group::HeadAge& age) {
   std::optional<Hash> digest = request.digest;
   ExportCache::Page page = digest ? cache.take(*digest) : nullptr;
   if (!page) {
@@ -114,7 +114,7 @@ Result<Bytes> export_chunk(const ViewPtr& view, const port::ExportRequest& reque
     bytes = bytes.first(limits.chunk_bytes);
     cache.put(*digest, page);
   }
-  return tars::encode(port::ExportChunk{view->config().suite, view->head().number, page->size(), digest, bytes});
+  return tars::encode(port::ExportChunk{view->config().suite, view->head().number, page->size(), digest, bytes, !age.is_current(), age.quorum_ms});
 }
 
 void NodeService::expire() {
@@ -135,8 +135,9 @@ void NodeService::handle(port::ReadExport request, port::ReplyTo<port::ReadExpor
   const bool is_following = blocks != nullptr && !blocks->coins_from && !blocks->with_tokens &&
                             blocks->first >= host_.view()->head().number - kFollowerLagMax;
   Jobs& jobs = is_following ? host_.news_jobs() : host_.client_jobs();
-  jobs.post([view = host_.view(), query = std::move(*decoded), cache = export_cache_,
-             reply = std::move(reply)]() mutable { reply(export_chunk(view, query, *cache)); });
+  const group::HeadAge age = host_.head_age();
+  jobs.post([age, view = host_.view(), query = std::move(*decoded), cache = export_cache_,
+             reply = std::move(reply)]() mutable { reply(export_chunk(view, query, *cache, {}, age)); });
 }
 
 }  // namespace hanse::node

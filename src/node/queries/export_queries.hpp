@@ -8,6 +8,7 @@
 
 #include "node/queries/state_point.hpp"
 #include "protocol/ports/export_port.hpp"
+#include "scheduling/group/head_check.hpp"
 
 namespace hanse::node {
 
@@ -56,7 +57,7 @@ class ExportCache {
 
 // Returns an encoded ExportChunk. Fails with timeout if the page has changed since its first chunk.
 Result<Bytes> export_chunk(const ViewPtr& view, const port::ExportRequest& request, ExportCache& cache,
-                           const ExportLimits& limits = {});
+                           const ExportLimits& limits = {}, const group::HeadAge& age = {0, 0});
 
 Result<port::ExportInfo::Page> export_page(const ViewPtr& view, const port::ExportInfo&, const ExportLimits&);
 Result<port::ExportBlocks::Page> export_page(const ViewPtr& view, const port::ExportBlocks& query,

@@ -5,6 +5,7 @@
 #include <algorithm>
 
 #include "codec/tars.hpp"
+#include "node/queries/current_head.hpp"
 #include "node/queries/run_anywhere.hpp"
 #include "node/queries/state_point.hpp"
 #include "node/queries/traces.hpp"
@@ -85,7 +86,7 @@ Result<PointedQuery> trace_of(const ViewPtr& view, port::TraceBlock request) {
 
 Result<PointedQuery> trace_of(const ViewPtr& view, port::TraceTransaction request) {
   const auto place = TRY(view->place_of(request.hash));
-  if (!place) return fail(Code::not_found, "transaction not found");
+  if (!place) return unknown_hash(*view, {Code::not_found, "transaction not found"});
   auto found = TRY(trace_of(view, place->number, std::move(request.options)));
   const std::size_t index = place->index;
   std::vector<Transaction>& ran = found.query.ran;
@@ -125,6 +126,13 @@ NodeService::NodeService(GroupHost& host, std::string node_name, RunWatcher watc
       remote_(remote_queries_of(host)) {}
 
 bool NodeService::has_executors() const { return remote_ && remote_->has_executors(); }
+
+Error stale_head_error(BlockNumber head) {
+  return {Code::not_current,
+          fmt::format("this node cannot confirm that its block {} is the latest: it is behind, cut off from the sealers "
+                      "or not a member of the group. Use another node, or query a block by its number",
+                      head)};
+}
 
 Result<std::vector<ledger::StoredTransaction>> stored_that_ran(const LedgerView& view, const BlockHeader& header) {
   std::vector<ledger::StoredTransaction> out;
@@ -208,10 +216,6 @@ void NodeService::handle(port::WaitReceipt request, port::ReplyTo<port::WaitRece
 
 Result<port::TransactionView> NodeService::decided(const Hash& hash, const LedgerView& view) const {
   const auto place = TRY(view.place_of(hash));
-  if (!place && view.first_whole() > 1)
-    return fail(Code::not_found,
-                "no transaction has this hash; if this node joined by snapshot, it lacks transactions before block {}",
-                view.first_whole());
   if (!place) return fail(Code::not_found, "no transaction has this hash");
   port::TransactionView out;
   // By identity: of two native transactions with one hash only one ran, and it need not be the one that is at hand.
@@ -234,8 +238,10 @@ Result<port::TransactionView> NodeService::decided(const Hash& hash, const Ledge
 // A body is released only after its block is written, so the bodies must be searched before the ledger.
 void NodeService::handle(port::GetTransaction request, port::ReplyTo<port::GetTransaction> reply) {
   const Body body = host_.bodies().find_by_hash(request.hash);
-  auto found = decided(request.hash, *host_.view());
+  const auto view = host_.view();
+  auto found = decided(request.hash, *view);
   if (body && !found && found.error().code == Code::not_found) found = port::TransactionView{*body, {}, {}, 0};
+  if (!found) found = unknown_hash(*view, found.error());
   reply(std::move(found));
 }
 
@@ -328,7 +334,7 @@ void NodeService::handle(port::GetStatus, port::ReplyTo<port::GetStatus> reply) 
   out.self = status.core.self;
   out.pending = status.core.pending;
   out.syncing = status.core.syncing;
-  out.is_stale = !status.core.is_current && !read_pool_;
+  out.is_stale = !host_.head_age().is_current();
   out.first_whole = view->first_whole();
   out.highest_known = std::max(status.core.highest_known, out.number);
   out.halted = status.core.condition == group::Condition::halted || !status.disk_trouble.empty();

@@ -45,6 +45,11 @@ class NodeService {
   // `watcher`, if set, receives reports of calls.
   NodeService(GroupHost& host, std::string node_name, RunWatcher watcher = {}, PoolReader read_pool = {});
 
+  // Calls handle(), but fails with not_current if the answer depends on a head that the node cannot confirm. A node
+  // that has just started waits for its peers first. Every request of a real group must come through here.
+  template <class Request>
+  void serve(Request request, port::ReplyTo<Request> reply);
+
   void handle(port::SubmitTransaction request, port::ReplyTo<port::SubmitTransaction> reply);
   void handle(port::WaitReceipt request, port::ReplyTo<port::WaitReceipt> reply);
   void handle(port::GetTransaction request, port::ReplyTo<port::GetTransaction> reply);
@@ -84,6 +89,8 @@ class NodeService {
   // Looks up a transaction in the ledger. Fails with not_found if it is absent.
   Result<port::TransactionView> decided(const Hash& hash, const ledger::LedgerView& view) const;
   bool has_executors() const;
+  template <class Request>
+  void reject_or_retry(Request request, port::ReplyTo<Request> reply);
   // Calls `use` with a list of the pool, once the ledger has every block that was decided when the list was made. A
   // transaction leaves the pool before its block is written, so only then is it in the list or in the latest view.
   // `use` may run on the group strand. Errors: rate_limited, timeout.

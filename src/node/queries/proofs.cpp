@@ -26,12 +26,8 @@ Result<void> check_verifiable(const ledger::LedgerView& view, const BlockHeader&
 Result<BlockNumber> prove_transaction(const ledger::LedgerView& view, const Hash& hash,
                                       proof::TransactionClaim& claim) {
   const auto place = TRY(view.place_of(hash));
-  if (!place && view.first_whole() > 1)
-    return fail(Error{.code = Code::not_found, .cause = Cause::unknown_hash},
-                "{}; if this node joined by snapshot, it lacks transactions before block {}",
-                proof::kUnknownTransaction.wording, view.first_whole());
-  if (!place)
-    return fail(Error{.code = Code::not_found, .cause = Cause::unknown_hash}, "{}", proof::kUnknownTransaction.wording);
+  const Error unknown{Code::not_found, std::string(proof::kUnknownTransaction.wording), Cause::unknown_hash};
+  if (!place) return unknown_hash(view, unknown);
   const BlockNumber number = place->number;
   const auto header = TRY(view.header(number));
   if (const auto extra = tars::decode<HeaderExtra>(header.header.extra_data); !extra || !extra->transactions_trie)
@@ -40,7 +36,7 @@ Result<BlockNumber> prove_transaction(const ledger::LedgerView& view, const Hash
   const auto receipts = TRY(view.receipts(number));
   claim.index = place->index;
   if (claim.index < transactions.size() && transactions[claim.index].hash != hash)  // the lookup uses a hash prefix
-    return fail(Error{.code = Code::not_found, .cause = Cause::unknown_hash}, "{}", proof::kUnknownTransaction.wording);
+    return unknown_hash(view, unknown);
   TRY(ledger::prove_transaction(view.config().suite, transactions, receipts, claim));
   if (number < view.genesis_number()) TRY(check_verifiable(view, header.header, claim));
   return number;

@@ -16,6 +16,15 @@ void put_last_block(executor::BlockContext& context, TimeMs time_ms, std::int64_
   context.parent_header = parent;
 }
 
+// Archiving keeps the hashes of old blocks and transactions. A snapshot has none, until its node has fetched block 1.
+bool knows_old_hashes(const ledger::LedgerView& view) {
+  if (view.first_whole() <= 1) return true;
+  const auto hashes = view.run_hashes(1);
+  if (!hashes) return false;
+  if (!hashes->empty()) return view.place_of(hashes->front()).value_or(std::nullopt).has_value();
+  return view.genesis_number() > 0 || view.certificate(1).has_value();
+}
+
 }  // namespace
 
 Bytes prevrandao_row(BlockNumber block) {
@@ -37,10 +46,20 @@ void StatePoint::read_prevrandao() {
   else unread_ = chosen.error();
 }
 
+std::unexpected<Error> unknown_hash(const ledger::LedgerView& view, Error unknown) {
+  if (unknown.code != Code::not_found || knows_old_hashes(view)) return std::unexpected(std::move(unknown));
+  return fail(Code::not_supported,
+              "this node cannot tell whether the hash exists: it joined from a snapshot, and lacks the blocks before "
+              "{}. Use a node that has all blocks",
+              view.first_whole());
+}
+
 Result<BlockNumber> resolve(const ledger::LedgerView& view, const port::BlockRef& block) {
   if (const auto* number = std::get_if<BlockNumber>(&block)) return *number;
-  if (const auto* hash = std::get_if<Hash>(&block)) return view.number_of(*hash);
-  return view.head().number;
+  const auto* hash = std::get_if<Hash>(&block);
+  if (hash == nullptr) return view.head().number;
+  const auto number = view.number_of(*hash);
+  return number ? number : unknown_hash(view, number.error());
 }
 
 Result<std::unique_ptr<StatePoint>> StatePoint::at(const ViewPtr& view, const port::BlockRef& block) {
@@ -63,11 +82,13 @@ Result<std::unique_ptr<StatePoint>> StatePoint::at(const ViewPtr& view, const po
   return point;
 }
 
+void StatePoint::move_to_time(TimeMs now_ms) { context_.head.time_ms = std::max(context_.head.time_ms, now_ms); }
+
 void StatePoint::move_to_next_block(TimeMs now_ms) {
   context_.parent_header = header_hash_;
   ++context_.head.number;
   context_.is_over = false;
-  context_.head.time_ms = std::max(context_.head.time_ms, now_ms);
+  move_to_time(now_ms);
   read_prevrandao();
 }
 

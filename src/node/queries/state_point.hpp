@@ -10,6 +10,9 @@ namespace hanse::node {
 
 using ViewPtr = std::shared_ptr<const ledger::LedgerView>;  // shared with the ledger and with other readers
 
+// Returns `unknown`, the error for a hash that the ledger lacks, unless the node joined by snapshot and cannot tell.
+std::unexpected<Error> unknown_hash(const ledger::LedgerView& view, Error unknown);
+
 Result<BlockNumber> resolve(const ledger::LedgerView& view, const port::BlockRef& block);  // not_found for a hash
 
 // A row of a developer's chain: what he chose as PREVRANDAO of one block. It is part of the state, so that the block
@@ -23,6 +26,7 @@ class StatePoint {
  public:
   // Errors: not_found for a block that is not decided, not_supported where its state is no longer kept.
   static Result<std::unique_ptr<StatePoint>> at(const ViewPtr& view, const port::BlockRef& block);
+  void move_to_time(TimeMs now_ms);  // Keeps the block, and never moves backwards.
   // The same state, in the block that comes after it.
   void move_to_next_block(TimeMs now_ms);
   // After move_to_next_block: applies the changes of that block, including those of begin_block.

@@ -8,6 +8,7 @@
 #include "node/queries/node_service.hpp"
 #include "node/queries/run_anywhere.hpp"
 #include "node/queries/traces.hpp"
+#include "protocol/transactions/any_sender.hpp"
 #include "protocol/wasm_code.hpp"
 #include "storage/state/payment_records.hpp"
 #include "storage/state/wasm_rows.hpp"
@@ -80,11 +81,20 @@ Result<T> run_upon(const StatePoint& point, const state::StateReader& found, con
   return point.unless_unread(run(point, request, state));
 }
 
+// An idle group makes no blocks, so a call at `latest` sees the present time: what has expired must read as expired.
+// A development chain's time belongs to its developer.
+void set_time(const GroupHost& host, const port::CallContract& call, StatePoint& point) {
+  if (call.pending) return;
+  if (call.in_next_block) point.move_to_next_block(host.wall_ms());
+  else if (std::holds_alternative<std::monostate>(call.at) && !point.context().config->features.has(kAnySender))
+    point.move_to_time(host.wall_ms());
+}
+
 Result<std::unique_ptr<StatePoint>> point_of(const GroupHost& host, const ViewPtr& view,
                                              const port::CallContract& call) {
   auto point = TRY(StatePoint::at(view, call.at));
   TRY(check_chain(call, view->config()));
-  if (call.in_next_block) point->move_to_next_block(host.wall_ms());
+  set_time(host, call, *point);
   return point;
 }
 
@@ -101,7 +111,7 @@ template <class T, class Run>
 auto call_query(const GroupHost& host, Run run) {
   return [&host, run = std::move(run)](StatePoint& point, const port::CallContract& call) -> Result<T> {
     TRY(check_chain(call, host.view()->config()));
-    if (call.in_next_block && !call.pending) point.move_to_next_block(host.wall_ms());
+    set_time(host, call, point);
     return run_upon<T>(point, point.state(), call, run);
   };
 }

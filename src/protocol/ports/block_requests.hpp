@@ -81,7 +81,8 @@ struct GetHead {
       field(1, self.number), field(2, self.hash), field(3, self.timestamp_ms), field(4, self.ethereum_hash);
     }
   };
-  static void fields(auto&, auto&&) {}
+  bool must_be_current = false;  // Set it to resolve `latest` for a query. Errors: not_current.
+  static void fields(auto& self, auto&& field) { field(1, self.must_be_current); }
 };
 
 struct GetLogs {  // names blocks as the Web3 port does

@@ -151,8 +151,14 @@ struct ExportChunk {
   std::uint64_t page_size = 0;
   std::optional<Hash> digest;  // SHA-256 of the encoded page, if it has several chunks
   BytesView bytes;             // borrowed
+  bool is_stale = false;       // The node cannot confirm that `head` is the latest block.
+  // No later block was final this long before the request arrived, according to a whole quorum. It is absent if no
+  // quorum has confirmed `head`, and release 0.4.0 never sends it.
+  std::optional<TimeMs> quorum_age_ms = {};
   static void fields(auto& self, auto&& field) {
     field(1, self.suite), field(2, self.head), field(3, self.page_size), field(4, self.digest), field(5, self.bytes);
+    field(6, self.is_stale);
+    field(7, self.quorum_age_ms);
   }
 };
 

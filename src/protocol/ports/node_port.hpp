@@ -3,6 +3,9 @@
 // The node port: what RPC asks of a group, in the same process or from another one. Requests name their reply. A
 // service has one `handle(R, ReplyTo<R>)` for each.
 //
+// A node that is not current fails with not_current where the answer depends on the latest block: for the latest or
+// pending state, and instead of saying that a block, transaction or payment does not exist.
+//
 // A request's place in NodePort and its tags are its form on the wire (docs/internals/wire.md §9), so both only grow.
 // An older node skips tags that it does not know: a field that it must not ignore needs a new request, or an entry in
 // is_extended (access/port/remote.cpp).
@@ -138,7 +141,7 @@ struct ReadExport {
   static void fields(auto& self, auto&& field) { field(1, self.query); }
 };
 
-// Errors: not_supported if the group lacks payment IDs, and not_current instead of any negative answer of a stale node.
+// Errors: not_supported if the group lacks payment IDs.
 struct GetPayment {
   struct Reply {
     std::optional<PaymentRecord> record;

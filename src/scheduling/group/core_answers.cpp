@@ -36,7 +36,8 @@ GroupStatus GroupCore::status() const {
   if (parts_->startup.is_pending()) out.startup_target = parts_->startup.target();
   out.halt_reason = parts_->halt_reason;
   out.has_handed_over = parts_->handover.is_complete();
-  out.is_current = parts_->is_current;
+  if (is_member(replica->config(), parts_->self))
+    out.head_age = parts_->head_check.age(replica->config(), parts_->appended, parts_->now);
   return out;
 }
 

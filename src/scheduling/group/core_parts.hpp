@@ -107,7 +107,7 @@ struct GroupCore::Parts {
   bool seal();
   bool others_pause() const;
   void update_time();
-  void check_head();
+  void report_own_vote();
   bool seal_empty_block();
   std::optional<TimeMs> recovery_block_due_since() const;
   std::optional<TimeMs> empty_block_due_since() const;
@@ -139,7 +139,6 @@ struct GroupCore::Parts {
   StartupCheck startup;
   HeadCheck head_check;
   BlockNumber voted = 0;  // as in SyncStatus
-  bool is_current = false;
   QuorumTime time;
   std::map<BlockNumber, Hash> deciding;  // decided, not yet appended: header hashes
   TimeMs light_decided_at = 0;           // the last block with a transaction that was not heavy

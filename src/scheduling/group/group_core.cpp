@@ -51,7 +51,9 @@ void GroupCore::Parts::on(const Tick& tick, Effects& effects) {
   overshoot = tick.overshoot_ms;
   update_time();
   if (tick.misses_peers) startup.listen_again();
+  const bool was_starting = startup.is_pending();
   startup.on_tick(*replica, now);
+  if (was_starting && !startup.is_pending()) send_status({}, effects);
   if (empty_blocks.recovery.extend(*replica, replica->awaited_block(), now)) send_status({}, effects);
   if (decided_at == 0) decided_at = now;
   announce_shutdown_if_drained(effects);
@@ -61,7 +63,7 @@ void GroupCore::Parts::on(const Tick& tick, Effects& effects) {
                      sync.highest_known() > replica->decided().number, asked);
   considering.on_tick(*replica, pool, now, effects);
   spread_status(effects);
-  check_head();
+  report_own_vote();
   gossip(idle_gossip.due(*replica, pool, now, decided_at, limits.view_timeout_ms), effects);
   if (now - housekept_at < kHousekeepingMs) return;
   housekept_at = now;
@@ -76,10 +78,10 @@ void GroupCore::Parts::update_time() {
   replica->set_clock_offsets(time.stamp_ms - now, time.check_ms - now);
 }
 
-// A sealer that does not vote may have lost the record of its votes, so its reports do not count.
-void GroupCore::Parts::check_head() {
-  if (!is_silent() && !startup.is_pending()) head_check.add_report(self, voted, appended, now);
-  is_current = is_member(replica->config(), self) && head_check.is_current(replica->config(), appended, now);
+// A sealer that has lost the record of its votes, or whose database may be an old copy, cannot vouch for its head.
+void GroupCore::Parts::report_own_vote() {
+  if (replica->condition() != ordering::Condition::votes_lost && !startup.is_pending())
+    head_check.add_report(self, {std::max(voted, replica->decided().number)}, appended, now);
 }
 
 void GroupCore::Parts::gossip(std::vector<Hash> hashes, Effects& effects) const {
@@ -183,7 +185,8 @@ void GroupCore::Parts::on_message(const NodeId& from, const SyncStatus& message,
   if (message.epoch > replica->epoch() && is_sealer(replica->config(), from))
     sync.hurry(message.number);  // this node may have to vote now
   peer_notes.note(from, message.clock_ms, message.silent, now);
-  if (!message.silent) head_check.add_report(from, std::max(message.number, message.voted), appended, now);
+  if (!message.silent && !message.is_starting)
+    head_check.add_report(from, {std::max(message.number, message.voted), message.clock_ms}, appended, now);
   replica->note_clock(peer_notes.clock_ahead().value_or(0));
   if (!time.is_confirmed) update_time();
   startup.on_status(*replica, from, message);

@@ -9,6 +9,7 @@
 
 #include "scheduling/group/events.hpp"
 #include "scheduling/group/group_limits.hpp"
+#include "scheduling/group/head_check.hpp"
 #include "scheduling/txpool/txpool.hpp"
 
 namespace hanse::group {
@@ -39,7 +40,7 @@ struct GroupStatus {                       // for operators and tests; a copy
   // Set until the startup check has passed: the highest block that peers have reported.
   std::optional<BlockNumber> startup_target;
   bool has_handed_over = false;  // After BeginHandover: the node can stop without stalling the group.
-  bool is_current = false;       // See head_check.hpp.
+  HeadAge head_age;
 };
 
 class GroupCore {

@@ -2,49 +2,56 @@
 // Copyright the Hanse authors
 // Decides whether this node's head is current. Each sealer reports the highest block for which it has sent a commit
 // vote. A block is final only with the votes of a quorum, so sealers whose weight can block a quorum know of every
-// final block. The head is current if it has reached what such sealers reported within kReportValidMs.
+// final block. The head is current if it has reached what such sealers reported in the last ten seconds. That
+// trusts each of them. Among the reports of a whole quorum, at least one is from an honest sealer that knows.
 #pragma once
 
 #include <map>
+#include <optional>
 
-#include "protocol/consensus_kind.hpp"
 #include "protocol/group_config.hpp"
 
 namespace hanse::group {
 
+// How long ago it was last known that no block after the head was final. An age is absent if that was never known.
+struct HeadAge {
+  static constexpr TimeMs kCurrentMsMax = 10'000;  // An idle sealer reports every 2 s.
+
+  bool is_current() const { return trusted_ms && *trusted_ms < kCurrentMsMax; }
+  HeadAge after(TimeMs elapsed_ms) const;
+
+  std::optional<TimeMs> trusted_ms;  // according to sealers that can block a quorum
+  std::optional<TimeMs> quorum_ms;   // according to a whole quorum
+};
+
 class HeadCheck {
  public:
-  static constexpr TimeMs kReportValidMs = 10'000;  // An idle sealer reports every 2 s.
+  struct Report {
+    BlockNumber voted = 0;
+    TimeMs clock_ms = 0;  // The sealer's clock, which may differ from ours. 0 if it is unknown.
+  };
 
-  // Under load the newest report is always ahead of the head, so the oldest one that it has not reached is kept.
-  void add_report(const NodeId& sealer, BlockNumber voted, BlockNumber head, TimeMs now) {
-    Reports& reports = reports_[sealer];
-    reports.reached_ms = reports.last_reached_ms(head);
-    const bool keeps_awaited = voted >= reports.awaited && reports.awaited > head && is_valid(reports.awaited_ms, now);
-    if (keeps_awaited) return;
-    reports.awaited = voted;
-    reports.awaited_ms = now;
-  }
-
-  bool is_current(const GroupConfig& config, BlockNumber head, TimeMs now) const {
-    Weight total = 0, confirming = 0;
-    for (const Sealer& sealer : config.sealers) {
-      total += sealer.weight;
-      const auto found = reports_.find(sealer.node);
-      if (found != reports_.end() && is_valid(found->second.last_reached_ms(head), now)) confirming += sealer.weight;
-    }
-    return total - confirming < quorum_weight(consensus_of(config), total);
-  }
+  void add_report(const NodeId& sealer, const Report& report, BlockNumber head, TimeMs now);
+  HeadAge age(const GroupConfig& config, BlockNumber head, TimeMs now) const;
 
  private:
-  static constexpr TimeMs kNever = -kReportValidMs;
-  static bool is_valid(TimeMs report_ms, TimeMs now) { return now - report_ms < kReportValidMs; }
+  // Estimates when a sealer's reports were sent, on our clock. After a pause or a partition, old reports arrive from
+  // the socket's buffer. A delay that lasts is attributed to a change of either clock.
+  class SendingTime {
+   public:
+    TimeMs of(TimeMs clock_ms, TimeMs now);
+
+   private:
+    std::optional<TimeMs> offset_ms_;  // from the sealer's clock to ours, including the usual delay
+    std::optional<TimeMs> late_since_ms_;
+  };
 
   struct Reports {
-    TimeMs last_reached_ms(BlockNumber head) const { return awaited <= head ? awaited_ms : reached_ms; }
+    std::optional<TimeMs> last_reached_ms(BlockNumber head) const { return awaited <= head ? awaited_ms : reached_ms; }
 
+    SendingTime sending_time;
     BlockNumber awaited = 0;
-    TimeMs awaited_ms = kNever, reached_ms = kNever;  // when the reports arrived
+    std::optional<TimeMs> awaited_ms, reached_ms;
   };
   std::map<NodeId, Reports> reports_;  // Only members send them.
 };

@@ -29,6 +29,7 @@ net::HttpResponse refusal(const Error& error) {
       return refusal(403, error);
     case Code::rate_limited:
       return refusal(429, error);
+    case Code::not_current:
     case Code::timeout:
     case Code::unreachable:
       return refusal(503, error);

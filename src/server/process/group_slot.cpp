@@ -6,7 +6,7 @@
 #include "keys/key_file.hpp"
 #include "node/archive/group_archiver.hpp"
 #include "node/config/group_status.hpp"
-#include "node/queries/node_service.hpp"
+#include "node/queries/current_head.hpp"
 #include "node/runtime/client_jobs.hpp"
 #include "node/runtime/threads.hpp"
 #include "node/snapshot/snapshots.hpp"
@@ -288,13 +288,13 @@ void GroupSlot::handle(Request request, port::ReplyTo<Request> reply) {
   constexpr bool kMayRead = !kMayStillRun && !std::same_as<Request, port::GetHead>;
   guard_.use([&](Running& group) {
     if (!kMayRead || !group.remote_reads) {
-      group.service.handle(std::move(request), std::move(explained));
+      group.service.serve(std::move(request), std::move(explained));
     } else if (group.remote_read_count >= kRemoteReadsMax) {
       explained(fail(Code::rate_limited, "too many requests are waiting for TiKV; try again later"));
     } else {
       ++group.remote_read_count;
       group.remote_reads->post([this, &group, request = std::move(request), reply = std::move(explained)]() mutable {
-        guard_.use([&](Running&) { group.service.handle(std::move(request), std::move(reply)); });
+        guard_.use([&](Running&) { group.service.serve(std::move(request), std::move(reply)); });
         --group.remote_read_count;
       });
     }

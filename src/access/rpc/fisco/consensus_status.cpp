@@ -98,7 +98,7 @@ std::string sync_text(const Hash& genesis, const Info& info, const Status& statu
   json.begin_object();
   write_peer_features(json, status);
   json.key("isSyncing")
-      .boolean(status.syncing || !is_a_member)
+      .boolean(status.syncing || status.is_stale || !is_a_member)
       .key("genesisHash")
       .bare_hex(genesis)
       .key("nodeID")

@@ -38,7 +38,7 @@ std::string sync_json(const Info& info, const Hash& genesis, const Status& statu
   const bool is_behind = status.highest_known > status.number && highest != status.peers.end();
   JsonWriter json;
   json.begin_object().key("nodeId").bare_hex(info.self).key("genesisHash").bare_hex(genesis);
-  json.key("isSyncing").boolean(status.syncing || !is_member(info.config, info.self));
+  json.key("isSyncing").boolean(status.syncing || status.is_stale || !is_member(info.config, info.self));
   json.key("blockNumber").number(status.number).key("latestHash").bare_hex(status.block_hash);
   json.key("knownHighestNumber").number(is_behind ? highest->number : status.number);
   json.key("knownLatestHash").bare_hex(is_behind ? highest->header : status.block_hash);

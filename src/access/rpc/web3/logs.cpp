@@ -21,6 +21,23 @@ void send_range(const port::Caller<port::NodePort>& node, port::GetLogs request,
   node->send(std::move(request), answer_with(std::move(reply), node_error, logs_json));
 }
 
+// A range that reaches the head, other than by its number, is complete only on a current node.
+void send_up_to_head(const port::Caller<port::NodePort>& node, port::GetLogs request, BlockParam first, BlockParam last,
+                     bool must_be_current, Reply reply) {
+  must_be_current |= !std::holds_alternative<BlockNumber>(last) && last != BlockParam(BlockWord::earliest);
+  auto send = [=, request = std::move(request)](const port::GetHead::Reply& head, Reply reply) mutable {
+    const BlockNumber named = number_of(last, head.number);
+    request.first = number_of(first, head.number);
+    request.last = std::min(named, head.number);
+    if (named > head.number && !must_be_current)
+      send_up_to_head(node, std::move(request), first, last, true, std::move(reply));
+    else if (request.first > named) reply(refuse(kInvalidParams, "invalid block range params"));
+    else if (request.first > request.last) reply("[]");  // wholly beyond the latest block
+    else send_range(node, std::move(request), std::move(reply));
+  };
+  node->send(port::GetHead{must_be_current}, then(std::move(reply), node_error, std::move(send)));
+}
+
 // Who heard of a block from one node may ask the next one for its events before that has it. An answer without them
 // would read as "there were none", and the client would never ask again. So the last block that a client names is
 // waited for.
@@ -82,17 +99,7 @@ void answer_logs(const port::Caller<port::NodePort>& node, LogFilterParam filter
                     }));
     return;
   }
-  node->send(port::GetHead{},
-             then(std::move(reply), node_error,
-                  [node, request = std::move(request), first = filter.first, last = filter.last](const auto& head,
-                                                                                                 Reply reply) mutable {
-                    request.first = number_of(first, head.number);
-                    request.last = std::min(number_of(last, head.number), head.number);
-                    if (request.first > number_of(last, head.number))
-                      return reply(refuse(kInvalidParams, "invalid block range params"));
-                    if (request.first > request.last) return reply("[]");  // wholly beyond the latest block
-                    send_range(node, std::move(request), std::move(reply));
-                  }));
+  send_up_to_head(node, std::move(request), filter.first, filter.last, false, std::move(reply));
 }
 
 }  // namespace hanse::rpc::web3

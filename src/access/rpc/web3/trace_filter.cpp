@@ -117,6 +117,7 @@ void trace_filter(const Group& group, Params& params, Reply reply) {
     reply(params.refusal());
     return;
   }
+  const port::GetHead request{.must_be_current = !std::holds_alternative<BlockNumber>(search.filter.last)};
   auto start = [search = std::move(search)](const port::GetHead::Reply& head, Reply reply) mutable {
     search.first = range_bound(search.filter.first, head.number);
     search.last = range_bound(search.filter.last, head.number);
@@ -127,7 +128,7 @@ void trace_filter(const Group& group, Params& params, Reply reply) {
     else if (search.last > head.number) reply(refuse(kInvalidParams, "block range extends beyond current head block"));
     else search_next_block(std::move(search), std::move(reply));
   };
-  group.node->send(port::GetHead{}, then(std::move(reply), node_error, std::move(start)));
+  group.node->send(request, then(std::move(reply), node_error, std::move(start)));
 }
 
 void trace_get(const Group& group, Params& params, Reply reply) {

@@ -36,7 +36,7 @@ Result<GroupState> read_node_key(const std::string& directory, const std::string
 }
 
 Result<void> query_committee(const net::ServerUrl& url, const std::string& id, GroupState& group) {
-  const auto client = TRY(client::connect_native(url, id));
+  const auto client = TRY(client::connect_native(url, id, client::IfStale::read_local_head));
   if (!TRY(admin::is_governed(*client))) return {};
   const auto committee = TRY(admin::ask_committee(*client));
   for (const Governor& governor : committee.governors) group.governors.insert(to_hex(governor.account));

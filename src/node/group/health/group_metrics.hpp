@@ -22,6 +22,7 @@ struct GroupMetrics {
         pending(registry.gauge("hanse_pending_transactions", "Transactions in the pool.", labels)),
         peers(registry.gauge("hanse_peers", "Connected members of the group.", labels)),
         halted(registry.gauge("hanse_halted", "1 if the group has halted on this node.", labels)),
+        is_current(registry.gauge("hanse_is_current", "1 if the sealers have confirmed this node's latest block.", labels)),
         votes_lost(registry.gauge("hanse_votes_lost", "1 if this node is non-voting after a database loss or restore.",
                                   labels)),
         disk_failing(registry.gauge("hanse_disk_failing", "1 if writes fail or the database is damaged.", labels)),
@@ -86,7 +87,8 @@ struct GroupMetrics {
   }
 
   const Labels labels;
-  Gauge &block_number, &view, &epoch, &sealers, &is_sealer, &pending, &peers, &halted, &votes_lost, &disk_failing;
+  Gauge &block_number, &view, &epoch, &sealers, &is_sealer, &pending, &peers, &halted, &is_current, &votes_lost;
+  Gauge& disk_failing;
   Gauge &disk_free_bytes, &disk_needed_bytes;
   Gauge &inbox_size, &writer_size, &execution_size, &admission_size;
   Gauge &store_cache_bytes, &write_buffer_bytes, &pool_bytes, &spare_body_bytes, &latest_row_bytes, &trie_bytes,

@@ -315,6 +315,11 @@ Health evaluate_health(const HealthInputs& facts) {
              ? "wait: voting resumes once this node has caught up and a new leader is elected"
              : "wait: voting resumes after about 16 more blocks. If the group is idle and some sealers run an older "
                "release, send transactions"});
+  const auto is_not_ready = [](const Problem& one) { return one.severity >= Severity::not_ready; };
+  if (facts.is_stale && std::ranges::none_of(out.problems, is_not_ready))
+    out.problems.push_back({ProblemKind::behind, Severity::not_ready,
+                            fmt::format("too few sealers have confirmed that block {} is the latest", core.appended),
+                            "wait a few seconds, then check this node's connections and the sealers' health"});
   check_device(facts, out.problems);
   check_key(facts, out.problems);
   check_clock(facts, out.problems);

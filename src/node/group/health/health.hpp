@@ -28,6 +28,7 @@ struct HealthInputs {
   std::vector<PeerHead> forked_peers = {};  // Those whose last block differs from an earlier block of this node.
   TimeMs outrun_for_ms = 0;                 // How long is_outrun() has been true without a new block.
   bool lacks_state = false;                 // See ledger::Head.
+  bool is_stale = false;                    // See group::HeadAge.
 };
 
 // Returns true if a peer with newer blocks might be unable to connect. Rejections count only for a sealer that is a

@@ -62,7 +62,8 @@ Health HealthMonitor::health(const group::GroupStatus& core) const {
                           .device_error = key_.device ? key_.device->status().trouble : std::nullopt,
                           .forked_peers = forked_peers,
                           .outrun_for_ms = outrun_for_ms,
-                          .lacks_state = view->head().lacks_state});
+                          .lacks_state = view->head().lacks_state,
+                          .is_stale = !core.head_age.is_current()});
 }
 
 void HealthMonitor::report_corruption() {

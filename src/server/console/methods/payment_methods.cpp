@@ -63,7 +63,7 @@ class PaymentSearch {
 
   Result<Json> run() {
     const auto deadline = std::chrono::steady_clock::now() + kSearchTime;
-    const std::int64_t end = (TRY(call_.ask(port::GetHead{})).number + 1) * kLogsPerBlock;
+    const std::int64_t end = (TRY(call_.ask(port::GetHead{.must_be_current = true})).number + 1) * kLogsPerBlock;
     const std::int64_t start = std::min(end, call_.arguments.number_or("before", end));
     cursor_ = start;
     for (BlockNumber window = 16; cursor_ > kLogsPerBlock && !is_full();) {
