@@ -128,6 +128,7 @@ hanse_scenario(quick max/growing --stages growing --txs 1000 ${light_load})
 hanse_scenario(quick fabric/developer --stages developer,queries --ready-ms 60000 ${light_load})
 
 hanse_scenario(all handover)
+hanse_scenario(all current-nodes)
 hanse_scenario(all payments/ledger --stages ledger,vote)
 hanse_scenario(all payments/commands --stages commands,sm)
 hanse_scenario(all payments/faults --stages faults --payments 2000)

@@ -54,7 +54,7 @@ class Host {
   bool disk_is_lost() const { return disk_is_lost_; }
   bool has_lost_votes() const { return has_lost_votes_; }
   bool disk_refuses() const { return disk_refuses_; }
-  virtual bool is_level(BlockNumber head) const = 0;  // with a chain that ends there, and nothing waits here
+  virtual bool is_level(BlockNumber head) const = 0;  // It has that block, knows it is the last, and is idle.
 
   // While it is up:
   virtual group::GroupStatus status() const = 0;

@@ -84,7 +84,9 @@ void ModelHost::peer_changed(NodeNumber peer, bool connected) {
 }
 
 bool ModelHost::is_level(BlockNumber head) const {
-  return up() && disk_.head() == head && core_->waiting({}).pending.empty();
+  if (!up() || disk_.head() != head || !core_->waiting({}).pending.empty()) return false;
+  const group::GroupStatus now = status();
+  return now.head_age.is_current() || !is_member(*world_.plan().configs[now.epoch], world_.keys().id(node_));
 }
 
 void ModelHost::step(const group::Event& event) {

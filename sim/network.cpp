@@ -15,6 +15,7 @@ std::vector<TimeUs> Network::arrivals(Prng& prng, NodeNumber from, NodeNumber to
     return now + delay * (healed_ ? 1 : std::max(nodes_[from].slowness, nodes_[to].slowness));
   };
   if (healed_) return {one()};
+  if (now >= kIsolatedFrom && from != to && (plan_.isolated == from || plan_.isolated == to)) return {};
   if (is_cut(from, to) || prng.below(1000) < static_cast<std::uint64_t>(plan_.loss_permille)) return {};
   std::vector<TimeUs> out{one()};
   while (out.size() < 3 && prng.below(1000) < static_cast<std::uint64_t>(plan_.duplicate_permille))

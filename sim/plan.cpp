@@ -296,6 +296,10 @@ Plan draw_plan(std::uint64_t seed, const Setup& setup) {
   }
   if (consensus == ConsensusKind::raft && !rolls_back && prng.chance(1, 2)) unsettle_leaders(prng, plan);
   plan.faults.reboots = rolls_back || (survives_reboots(plan) && Prng(seed ^ 0xb007).chance(1, 16));
+  if (!is_channel && !rolls_back && seed % 128 == 77) {  // long enough for a head to go stale
+    plan.network.isolated = static_cast<NodeNumber>(seed / 128 % plan.nodes.size());
+    plan.faults.end = kIsolatedFrom + (group::HeadAge::kCurrentMsMax + 2'000) * 1'000;
+  }
   plan.load.interval = plan.faults.end / plan.load.transactions;
   if (plan.configs.size() > 1) plan.load.reconfigure_every = static_cast<int>(prng.between(3, 12));
   if (consensus == ConsensusKind::rpbft) plan.load.reconfigure_every /= 3;

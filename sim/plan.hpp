@@ -60,12 +60,15 @@ struct NodePlan {
   bool has(Trait trait) const { return traits >> static_cast<int>(trait) & 1; }
 };
 
+constexpr TimeUs kIsolatedFrom = 1'000'000;
+
 struct NetworkPlan {
   int loss_permille = 0;
   int duplicate_permille = 0;
   TimeUs delay_min = 200, delay_max = 2'000;
   int tail_permille = 0;             // of messages that take up to tail_max instead
   TimeUs tail_max = 0;
+  std::optional<NodeNumber> isolated;  // It is cut off from kIsolatedFrom until everything heals.
 };
 
 struct DiskPlan {

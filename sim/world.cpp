@@ -140,8 +140,10 @@ void World::network_send(const Host& from, NodeNumber to, const WirePtr& wire) {
   if (!hears(from, to)) return;
   for (const auto& host : hosts_) {
     if (host->node() != to || !hears(*host, from.node())) continue;
-    for (const TimeUs at : network_.arrivals(prng_, from.node(), to, now_))
+    for (const TimeUs at : network_.arrivals(prng_, from.node(), to, now_)) {
+      checkers_.heads().on_network_delay(to, at - now_);
       push(at, host->instance(), 0, Happening{Arrived{wire}});
+    }
   }
 }
 
@@ -180,6 +182,7 @@ void World::crash(std::size_t instance) {
 
 void World::pause(std::size_t instance, TimeUs time) {
   paused_until_[instance] = now_ + time;
+  checkers_.heads().on_pause(hosts_[instance]->node(), time);
   if (tracing()) trace(fmt::format("n{} pauses for {} ms", hosts_[instance]->node(), time / 1'000));
 }
 
@@ -230,12 +233,12 @@ std::string World::where_everybody_is() const {
   for (const auto& host : hosts_) {
     if (!host->up()) continue;
     const auto status = host->status();
-    text += fmt::format("; n{}{} at n{} e{} v{}{}{}, {} wait", host->node(), host->honest() ? "" : " (byzantine)",
+    text += fmt::format("; n{}{} at n{} e{} v{}{}{}, {} wait{}", host->node(), host->honest() ? "" : " (byzantine)",
                         host->disk().head(), status.epoch, status.view, status.in_view ? "" : " asked for",
                         !status.self                                       ? " (observer)"
                         : status.condition == group::Condition::votes_lost ? " (silent)"
                                                                            : "",
-                        status.pending);
+                        status.pending, status.head_age.is_current() ? "" : ", not current");
   }
   return text;
 }

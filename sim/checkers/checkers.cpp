@@ -112,7 +112,9 @@ void Checkers::on_append(const Host& host, const LedgerBlock& block) {
   if (block.certificate.view > block.proposal.head.first_view) probes_.hit(Probe::decided_when_proposed_again);
   if (block.proposal.head.epoch > 0) probes_.hit(Probe::decided_in_a_later_epoch);
   if (!block.outcome->summary.not_run.empty()) probes_.hit(Probe::gas_limit_reached);
-  if (chain_.on_append(host, block) && !known_.is_raft()) note_leader(block.proposal.head);
+  if (!chain_.on_append(host, block)) return;
+  heads_.on_final(host.now());
+  if (!known_.is_raft()) note_leader(block.proposal.head);
 }
 
 void Checkers::note_leader(const ProposalHead& head) {
@@ -144,6 +146,8 @@ void Checkers::after_tick(const Host& host) {
   const auto& limits = known_.plan().limits;
   if (!status.misconduct.empty() && !has_rolled_back_)
     known_.violate("nobody-lies", "n{} says: {}", host.node(), status.misconduct);
+  if (host.honest() && !has_rolled_back_) heads_.check(host.node(), status, host.now());
+  if (status.head_age.trusted_ms && !status.head_age.is_current()) probes_.hit(Probe::head_went_stale);
   bounded(host, "transactions wait", status.pending, 2 * limits.pool.count_max);  // peers bring more than clients may
   const std::size_t sealers = known_.plan().nodes.size(), window = limits.window_max;
   bounded(host, "messages are kept", status.kept, 4 * sealers + window * (2 + 5 * sealers) + 16 * window + 16);

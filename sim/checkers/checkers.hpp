@@ -8,6 +8,7 @@
 #include "sim/checkers/chain_checker.hpp"
 #include "sim/checkers/client_checker.hpp"
 #include "sim/checkers/clock_checker.hpp"
+#include "sim/checkers/head_checker.hpp"
 #include "sim/checkers/raft_checker.hpp"
 #include "sim/checkers/vote_checker.hpp"
 #include "sim/probes.hpp"
@@ -25,6 +26,7 @@ class Checkers {
         raft_(known_, chain_),
         clients_(known_),
         clocks_(known_),
+        heads_(known_),
         probes_(probes) {}
 
   void on_boot(const Host& host) { votes_.on_boot(host); }
@@ -50,6 +52,7 @@ class Checkers {
     votes_.on_recovers(node, by, epoch);
   }
   void on_read(const Host& host, const Outcome& answer) { clients_.on_read(host, answer); }
+  HeadChecker& heads() { return heads_; }
   void after_tick(const Host& host);
   void bounded(const Host& host, const char* what, std::size_t is, std::size_t most);
   void at_end(const Host& host) { clients_.at_end(host); }
@@ -73,6 +76,7 @@ class Checkers {
   RaftChecker raft_;
   ClientChecker clients_;
   ClockChecker clocks_;
+  HeadChecker heads_;
   bool has_rolled_back_ = false;
   Probes& probes_;
   std::optional<pbft::LeaderRule> leaders_;      // of the reference's epoch

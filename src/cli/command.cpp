@@ -232,7 +232,8 @@ int Commands::run(int argc, const char* const* argv) {
     return kUsage;
   }
   const Format format = format_ == "json" ? Format::json : Format::text;
-  const auto answer = chosen_(format).transform(apply_verdict);
+  auto answer = chosen_(format);
+  if (answer) answer = apply_verdict(std::move(*answer));
   if (!answer) {
     report("error", answer.error(), format);
     print(stderr, command_accepting(answer.error().risks, typed));

@@ -7,7 +7,7 @@ import { deepStrictEqual as same, rejects } from 'node:assert';
 import { once } from 'node:events';
 import { existsSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { accept, accounts, assert, now, option, rpc, setKey, sleep, until } from './harness/chain.mjs';
+import { accept, accounts, assert, ethers, now, option, rpc, setKey, sleep, until } from './harness/chain.mjs';
 import { Client } from './harness/load.mjs';
 
 const receivers = option('accounts', 20_000), txs = option('txs', receivers), kPatience = 3_600_000;
@@ -58,6 +58,8 @@ async function checkJoined(chain, old) {
     same(await rpc(url, ...call), await rpc(chain.web3(0), ...call));
   await rejects(rpc(url, 'eth_getBlockByNumber', '0x1', true), /not kept on this node/);
   await rejects(rpc(url, 'eth_getLogs', { fromBlock: '0x0' }), /not kept on this node/);
+  for (const method of ['eth_getTransactionReceipt', 'eth_getTransactionByHash', 'debug_traceTransaction'])
+    await rejects(rpc(url, method, ethers.keccak256(old)), /cannot tell whether the hash exists/);
   await rpc(url, 'eth_sendRawTransaction', old).catch(error => assert(/nonce too low/.test(error.message), error.message));
   same(await rpc(url, 'txpool_status'), { pending: '0x0', queued: '0x0' });
   const file = join(chain.dir, `proof-${now()}.json`);

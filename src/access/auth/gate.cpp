@@ -45,7 +45,8 @@ bool has_same_rights(const Caller& a, const Caller& b) {
 Hash write_owner_token(const std::string& directory, const Log& log) {
   const std::string token = new_api_key();
   if (directory.empty()) return hash_of_key(token);
-  if (const auto written = write_small_file(net::owner_token_file(directory), token + "\n", kSecretMode, false); !written)
+  if (const auto written = write_small_file(net::owner_token_file(directory), token + "\n", kSecretMode, false);
+      !written)
     log.warn("under an access policy, commands will need an API key: {}", written.error().text);
   return hash_of_key(token);
 }

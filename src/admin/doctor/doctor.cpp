@@ -62,8 +62,9 @@ void compare_histories(const std::vector<Patient>& patients, std::vector<Examine
 // denies access.
 std::optional<bool> has_committee(const node::NodeConfig& config, const std::string& group_id) {
   const auto url = native_url(config);
-  const auto group =
-      url && answers(*url, group_id) ? client::connect_native(*url, group_id, client::IfStale::read_local_head) : fail(Code::unreachable, "");
+  const auto group = url && answers(*url, group_id)
+                         ? client::connect_native(*url, group_id, client::IfStale::read_local_head)
+                         : fail(Code::unreachable, "");
   const Result<bool> governed = group ? is_governed(**group) : pass(group);
   if (!governed && sdk::is_access_error(governed.error())) return std::nullopt;
   return governed.value_or(false);

@@ -69,14 +69,11 @@ class NativeGroupClient : public GroupClient {
   }
 
   Result<Bytes> call(const Order& order) override {
-    Json params = Json::array({"", order.to ? to_hex0x(*order.to) : "", to_hex0x(order.input)});
-    auto asked = ask("call", params);
+    const std::string to = order.to ? to_hex0x(*order.to) : "";
+    auto asked = ask("call", Json::array({"", to, to_hex0x(order.input)}));
     if (!asked && asked.error().rpc_code == std::to_underlying(Code::not_current) &&
-        if_stale_ == IfStale::read_local_head) {
-      params.push_back(nullptr);
-      params.push_back(TRY(ask("getBlockNumber", Json::array({""}))));
-      asked = ask("call", params);
-    }
+        if_stale_ == IfStale::read_local_head)
+      return call_at_local_head({{"to", to}, {"data", to_hex0x(order.input)}});
     const Json answer = TRY(std::move(asked));
     const std::int64_t status = number_member(answer, "status", -1);
     const std::string hex = text_member(answer, "output");
@@ -103,6 +100,17 @@ class NativeGroupClient : public GroupClient {
   Result<std::string> receipt(const std::string& hash) override { return text("getTransactionReceipt", Json::array({"", hash, false})); }
 
  private:
+  Result<Bytes> call_at_local_head(const Json& call) {
+    constexpr std::int32_t kReverted = 3;
+    const Json head = TRY(ask("getBlockNumber", Json::array({""})));
+    const auto output = ask("callAtBlock", Json::array({call, head}));
+    if (!output && output.error().rpc_code == kReverted)
+      return fail(Code::execution_reverted, "{}", output.error().text);
+    if (!output) return pass(output);
+    if (!output->is_string()) return fail(Code::bad_encoding, "{}: the result of a call is not text", rpc_.name);
+    return from_hex(output->get<std::string>());
+  }
+
   // `params` follow the group.
   Result<Json> ask(std::string_view method, Json params) {
     params.insert(params.begin(), group_);
@@ -126,13 +134,15 @@ class NativeGroupClient : public GroupClient {
 
 }  // namespace
 
-Result<std::unique_ptr<GroupClient>> connect_native(const net::ServerUrl& url, const std::string& group, IfStale if_stale) {
+Result<std::unique_ptr<GroupClient>> connect_native(const net::ServerUrl& url, const std::string& group,
+                                                    IfStale if_stale) {
   const auto rpc = std::make_shared<sdk::JsonRpcClient>(url);  // owned by the copies of the transport
   const auto call = [rpc](std::string_view method, const std::string& params) { return rpc->call(method, params); };
   return connect_native_over({fmt::format("{}", url), call}, group, if_stale);
 }
 
-Result<std::unique_ptr<GroupClient>> connect_native_over(RpcTransport transport, const std::string& group, IfStale if_stale) {
+Result<std::unique_ptr<GroupClient>> connect_native_over(RpcTransport transport, const std::string& group,
+                                                         IfStale if_stale) {
   auto client = std::make_unique<NativeGroupClient>(std::move(transport), group, if_stale);
   TRY(client->learn());
   return client;

@@ -18,6 +18,6 @@ struct RpcTransport {
 };
 
 Result<std::unique_ptr<GroupClient>> connect_native_over(RpcTransport transport, const std::string& group,
- IfStale if_stale = IfStale::fail);
+                                                         IfStale if_stale = IfStale::fail);
 
 }  // namespace hanse::client

@@ -104,7 +104,7 @@ class GroupHost {
   // It keeps growing while the group strand is held up. Read it before view(), which is then at least as new.
   group::HeadAge head_age() const;
   bool is_meeting_peers() const;  // True in the first seconds after open(), when it may lack the sealers' reports.
-  bool is_serving() const;                      // a current member that is neither halted nor catching up
+  bool is_serving() const;        // a current member that is neither halted nor catching up
   std::vector<port::Problem> problems() const;  // health.hpp
   std::optional<Error> broken_store() const;   // see kv/kv_store.hpp
   Result<void> copy_store(const std::string& to) const;  // the same

@@ -42,10 +42,11 @@ void NodeService::serve(Request request, port::ReplyTo<Request> reply) {
   } else if (needs_current_head(request, host_.view()->head().number)) {
     reject_or_retry(std::move(request), std::move(reply));
   } else {
-    handle(request, [service = *this, request, reply = std::move(reply)](Result<typename Request::Reply> result) mutable {
-      if (is_negative(result)) service.reject_or_retry(std::move(request), std::move(reply));
-      else reply(std::move(result));
-    });
+    handle(request,
+           [service = *this, request, reply = std::move(reply)](Result<typename Request::Reply> result) mutable {
+             if (is_negative(result)) service.reject_or_retry(std::move(request), std::move(reply));
+             else reply(std::move(result));
+           });
   }
 }
 

@@ -114,7 +114,8 @@ Result<Bytes> export_chunk(const ViewPtr& view, const port::ExportRequest& reque
     bytes = bytes.first(limits.chunk_bytes);
     cache.put(*digest, page);
   }
-  return tars::encode(port::ExportChunk{view->config().suite, view->head().number, page->size(), digest, bytes, !age.is_current(), age.quorum_ms});
+  return tars::encode(port::ExportChunk{view->config().suite, view->head().number, page->size(), digest, bytes,
+                                        !age.is_current(), age.quorum_ms});
 }
 
 void NodeService::expire() {

@@ -128,10 +128,11 @@ NodeService::NodeService(GroupHost& host, std::string node_name, RunWatcher watc
 bool NodeService::has_executors() const { return remote_ && remote_->has_executors(); }
 
 Error stale_head_error(BlockNumber head) {
-  return {Code::not_current,
-          fmt::format("this node cannot confirm that its block {} is the latest: it is behind, cut off from the sealers "
-                      "or not a member of the group. Use another node, or query a block by its number",
-                      head)};
+  return {
+      Code::not_current,
+      fmt::format("this node cannot confirm that its block {} is the latest: it is behind, cut off from the sealers "
+                  "or not a member of the group. Use another node, or query a block by its number",
+                  head)};
 }
 
 Result<std::vector<ledger::StoredTransaction>> stored_that_ran(const LedgerView& view, const BlockHeader& header) {

@@ -186,7 +186,8 @@ void GroupCore::Parts::on_message(const NodeId& from, const SyncStatus& message,
     sync.hurry(message.number);  // this node may have to vote now
   peer_notes.note(from, message.clock_ms, message.silent, now);
   if (!message.silent && !message.is_starting)
-    head_check.add_report(from, {std::max(message.number, message.voted), message.clock_ms}, appended, now);
+    head_check.add_report(
+        from, {std::max({message.number, message.voted, replica->decided().number}), message.clock_ms}, appended, now);
   replica->note_clock(peer_notes.clock_ahead().value_or(0));
   if (!time.is_confirmed) update_time();
   startup.on_status(*replica, from, message);

@@ -11,7 +11,9 @@ struct CurrentHead : testing::Test {
   CurrentHead() {
     for (std::uint8_t i = 1; i <= 4; ++i) config.sealers.push_back({NodeId{{i}}, 1});
   }
-  void report(std::uint8_t sealer, BlockNumber voted) { check.add_report(NodeId{{sealer}}, {voted, now + clock_ahead_ms}, head, now); }
+  void report(std::uint8_t sealer, BlockNumber voted) {
+    check.add_report(NodeId{{sealer}}, {voted, now + clock_ahead_ms}, head, now);
+  }
   bool is_current() const { return check.age(config, head, now).is_current(); }
 
   GroupConfig config;

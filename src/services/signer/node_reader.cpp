@@ -33,6 +33,7 @@ void NodeReader::forward(outbox::Request request, rpc::Reply reply) {
 
 rpc::Outcome NodeReader::ask(std::span<const outbox::Transport> nodes, const outbox::Request& request) {
   const std::size_t first = node_index_;
+  std::optional<rpc::Outcome> stale;
   std::string problem;
   for (std::size_t i = first; i < first + nodes.size(); ++i) {
     outbox::Response response = nodes[i % nodes.size()]({&request, 1}).front();
@@ -40,12 +41,17 @@ rpc::Outcome NodeReader::ask(std::span<const outbox::Transport> nodes, const out
       problem = response.result.error().text;
       continue;
     }
-    node_index_ = i % nodes.size();
-    if (response.result) return std::move(*response.result);
-    return rpc::refuse(response.result.error().rpc_code, std::move(response.error_message),
-                       std::move(response.error_data));
+    const std::int32_t code = response.result ? 0 : response.result.error().rpc_code;
+    rpc::Outcome outcome = response.result
+                               ? rpc::Outcome(std::move(*response.result))
+                               : rpc::refuse(code, std::move(response.error_message), std::move(response.error_data));
+    if (code != rpc::kNotCurrent && code != std::to_underlying(Code::not_current)) {
+      node_index_ = i % nodes.size();
+      return outcome;
+    }
+    stale = std::move(outcome);
   }
-  return rpc::refuse(rpc::kInternalError, "the signer cannot reach a node: " + problem);
+  return stale.value_or(rpc::refuse(rpc::kInternalError, "the signer cannot reach a node: " + problem));
 }
 
 }  // namespace hanse::signer

@@ -53,7 +53,7 @@ constexpr Method<Groups> kMethods[] = {
     // clang-format off: a table
     {"sendTransaction", kOwnSend, {{kGroup, kNode, {"transaction", data}, kProof}}, receipt, of_group<send_transaction>,
      "Submits a transaction and returns its receipt once it is committed", kRefuses},
-    {"call", kOwnRead, {{kGroup, kNode, {"to", Type::address}, {"data", data}, {"signature", data, false}, {"block", number, false}}}, any,
+    {"call", kOwnRead, {{kGroup, kNode, {"to", Type::address}, {"data", data}, {"signature", data, false}}}, any,
      of_group<fisco::call>, "Executes a call without changing state", kNever, true},
     {"getTransaction", kOwnRead, {{kGroup, kNode, kHash, kProof}}, transaction, of_group<get_transaction>, "Returns a committed transaction",
      kNever, true},

@@ -119,7 +119,6 @@ void call(const Group& group, Params& params, Reply reply) {
   else if (!request.to) request.to = params.address(2, "to");
   request.input = params.bytes(3, "data");
   const Bytes signature = params.has(4) ? params.bytes(4, "sign") : Bytes();
-  if (params.has(5)) request.at = params.integer(5, "block");
   if (!params.ok()) return reply(params.refusal());
   if (!signature.empty()) {
     const auto caller = caller_of(group.suite, to, request.input, signature);

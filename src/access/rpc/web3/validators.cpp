@@ -112,9 +112,12 @@ void begin_node(JsonWriter& json, const NodeId& node, std::string_view name) {
 // An idle group makes no block after a change of members, so the latest header may still list the earlier ones.
 void get_validators(const Group& group, Params& params, Reply reply) {
   const port::BlockRef block = params.block_ref(0, "block");
+  const auto list_current = [node = group.node](const port::GetHead::Reply&, Reply reply) {
+    node->send(port::GetGroupInfo{}, answer_with(std::move(reply), node_error, current_validators_json));
+  };
   if (!params.ok()) reply(params.refusal());
   else if (std::holds_alternative<std::monostate>(block))
-    group.node->send(port::GetGroupInfo{}, answer_with(std::move(reply), node_error, current_validators_json));
+    group.node->send(port::GetHead{.must_be_current = true}, then(std::move(reply), node_error, list_current));
   else group.node->send(port::GetBlock{block}, answer_with(std::move(reply), node_error, block_validators_json));
 }
 
@@ -133,7 +136,8 @@ void get_signer_metrics(const Group& group, Params& params, Reply reply) {
     counted.first = number ? *number : counted.end - kBesuRange;
     start_count(std::move(counted), std::move(reply));
   };
-  group.node->send(port::GetHead{}, then(std::move(reply), node_error, std::move(start)));
+  const port::GetHead request{.must_be_current = !std::holds_alternative<BlockNumber>(end)};
+  group.node->send(request, then(std::move(reply), node_error, std::move(start)));
 }
 
 void clique_status(const Group& group, Params&, Reply reply) {

@@ -22,7 +22,8 @@ struct GroupMetrics {
         pending(registry.gauge("hanse_pending_transactions", "Transactions in the pool.", labels)),
         peers(registry.gauge("hanse_peers", "Connected members of the group.", labels)),
         halted(registry.gauge("hanse_halted", "1 if the group has halted on this node.", labels)),
-        is_current(registry.gauge("hanse_is_current", "1 if the sealers have confirmed this node's latest block.", labels)),
+        is_current(
+            registry.gauge("hanse_is_current", "1 if the sealers have confirmed this node's latest block.", labels)),
         votes_lost(registry.gauge("hanse_votes_lost", "1 if this node is non-voting after a database loss or restore.",
                                   labels)),
         disk_failing(registry.gauge("hanse_disk_failing", "1 if writes fail or the database is damaged.", labels)),

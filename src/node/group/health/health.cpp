@@ -133,7 +133,7 @@ void check_membership(const HealthInputs& facts, std::vector<Problem>& out) {
     out.push_back({ProblemKind::not_member, Severity::not_ready,
                    fmt::format("this node is not a member of the group; its latest block is {} ({})", core.appended,
                                at(facts.last_block_ms)),
-                   "add the node to the group, or stop it: it serves stale data"});
+                   "add the node to the group, or stop it"});
   if (core.startup_target && *core.startup_target > core.decided)
     out.push_back({ProblemKind::behind, Severity::not_ready,
                    fmt::format("this node's database ends at block {}, but a peer has reported block {}", core.decided,
