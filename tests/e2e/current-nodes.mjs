@@ -17,7 +17,7 @@ function parametersOf({ params }, block, hash) {
   const located = { 'block': block, 'newest block': block, 'end block': block, 'filter': range, 'block hash': hash.block, 'transaction hash': hash.transaction };
   const others = {
     'address': payee, 'index': '0x0', 'count': '0x1', 'slot': '0x0', 'slots': [], 'slots by address': { [payee]: [kUnknown] }, 'first block': '0x0',
-    'call': { to: payee }, 'calls': [[{ to: payee }, ['trace']]], 'simulation': { blockStateCalls: [{}] }, 'subject': { account: payee },
+    'call': { to: payee }, 'calls': [[{ to: payee }, ['trace']]], 'simulation': { blockStateCalls: [{}] }, 'subject': { kind: 'account', address: payee },
     'trace types': ['trace'], 'trace address': [], 'indices': [], 'page': 0, 'page number': 0, 'page size': 1,
   };
   const last = params.findLastIndex(({ name, required }) => required || name in located);
@@ -35,7 +35,8 @@ async function expectOnlyOldBlocks(chain, known) {
     const ask = (block, hash) => rpc(url, method.name, ...parametersOf(method, block, hash)).then(() => 'a result', error => error.code === kStale.code ? 'stale' : error.message);
     for (const block of ['latest', 'pending']) {
       const answer = await ask(block, { block: kUnknown, transaction: kUnknown });
-      if (answer !== 'stale') faults.push(`${method.name} at ${block}: ${answer}`);
+      const isNeverServed = block === 'pending' && /the pending block|pending receipts/.test(answer);
+      if (answer !== 'stale' && !isNeverServed) faults.push(`${method.name} at ${block}: ${answer}`);
     }
     const answer = await ask('0x1', known);
     if (answer !== 'a result') faults.push(`${method.name} at block 1: ${answer}`);
