@@ -3,8 +3,9 @@
 <script setup lang="ts">
 import { computed, ref, watch, watchEffect } from 'vue';
 import { RouterLink, RouterView, useRoute } from 'vue-router';
-import { isOffline, userChanges } from './api/client';
-import { group, indexProgress, link, offers, session, status, statusError } from './api/node';
+import { isOffline, restarts, userChanges } from './api/client';
+import { group, indexProgress, isCurrent, link, offers, session, status, statusError } from './api/node';
+import { greyPageWhile } from './api/query';
 import ErrorNote from './components/ErrorNote.vue';
 import LoginDialog from './components/LoginDialog.vue';
 import RiskDialog from './components/RiskDialog.vue';
@@ -28,6 +29,8 @@ const sections = computed(() => [
 const offered = computed(() => pages.filter(page => !page.needs || offers(page.needs)));
 const canShow = computed(() => session.value?.node !== undefined && (route.meta.page?.isOfNode || status.value));
 
+// A page of the node does not need a running group.
+greyPageWhile(() => (route.meta.page?.isOfNode ? Boolean(status.value?.is_stale) : !isCurrent.value));
 watchEffect(() => {
   document.title = [title.value, session.value?.node, 'Hanse'].filter(Boolean).join(' · ');
 });
@@ -77,6 +80,14 @@ watch(
             )
           }}
         </p>
+        <p v-else-if="status?.is_stale && !statusError" class="note warning" role="alert" data-stale>
+          {{
+            t(
+              `This node is not current: it cannot confirm that block ${status.number} is the latest of ${group}. Data may be out of date.`,
+              `本节点未确认处于最新状态：无法确认区块 ${status.number} 是 ${group} 的最新区块，数据可能已过期。`,
+            )
+          }}
+        </p>
         <label v-if="indexProgress !== undefined" class="note" data-indexing>
           {{
             t(
@@ -88,8 +99,11 @@ watch(
         </label>
         <h1>{{ title }}</h1>
         <ErrorNote v-if="!isOffline && !route.meta.page?.isOfNode" :error="statusError" />
-        <!-- A new user gets a new page, which locks the wallets and clears the forms of the previous one. -->
-        <RouterView v-if="canShow" :key="`${userChanges} ${group}${route.path}`" />
+        <!-- A new user gets a new page, which locks the wallets and clears the forms of the previous one. So does a
+             restarted development chain, which has the same genesis but may have lost its blocks. -->
+        <RouterView
+          v-if="canShow"
+          :key="`${userChanges} ${session?.is_development && restarts} ${group}${route.path}`" />
       </main>
     </div>
     <LoginDialog />

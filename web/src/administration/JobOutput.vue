@@ -22,6 +22,7 @@ const props = defineProps<{ id: number }>();
 const emit = defineEmits<{ finished: [] }>();
 const job = shallowRef<Job>();
 
+// A finished job is not read again, because the node returns a secret output only once.
 const poll = useQuery(
   async () => {
     if (job.value && job.value.state !== 'running') return;
@@ -29,7 +30,7 @@ const poll = useQuery(
     if (job.value.state !== 'running') emit('finished');
   },
   [],
-  500,
+  { everyMs: 500 },
 );
 
 const save = (name: string, base64: string): void =>

@@ -3,7 +3,7 @@
 <script setup lang="ts">
 // A task's form, its equivalent command and the job that it starts. The node validates the values and builds the command.
 import { computed, reactive, ref } from 'vue';
-import { call } from '../api/client';
+import { call, change } from '../api/client';
 import { command } from '../api/equivalents';
 import { group, status } from '../api/node';
 import { useAction, useQuery } from '../api/query';
@@ -65,7 +65,7 @@ async function start(): Promise<void> {
   const confirm = isConfirming.value,
     file = uploads.value.map(one => [one.name, fields[one.name]]);
   isConfirming.value = false;
-  const job = await call<{ id: number }>('start-task', {
+  const job = await change<{ id: number }>('start-task', {
     name: props.task.name,
     values: values.value,
     file: file.length ? file : undefined,
@@ -89,7 +89,7 @@ async function submit(): Promise<void> {
 </script>
 
 <template>
-  <form class="stack" :data-task="task.name" @submit.prevent="action.run(submit)" @input="action.error = ''">
+  <form class="stack" :data-task="task.name" @submit.prevent="action.run(submit)" @input="action.clear">
     <p class="faint">{{ descriptionOf(task.name) }}</p>
     <EnableNote v-if="!task.is_enabled" />
     <div v-if="basic.length" class="task-fields">
@@ -110,7 +110,7 @@ async function submit(): Promise<void> {
       </div>
     </details>
     <ErrorNote :error="error" />
-    <SameAs v-if="preview.value && !preview.error" :command="preview.value" is-open />
+    <SameAs v-if="!preview.error" :command="preview.value ?? '…'" is-open />
     <div v-if="task.is_enabled">
       <NButton type="primary" attr-type="submit" :disabled="action.isBusy">{{ button ?? t('Run', '执行') }}</NButton>
     </div>

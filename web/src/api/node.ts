@@ -4,7 +4,17 @@
 import { computed, ref, shallowRef, watch } from 'vue';
 import { withChecksum } from '../abi/checksum';
 import { messageOf, short, visible } from '../text/format';
-import { ApiError, askForLogin, call, generation, noteUser, token, type Arguments } from './client';
+import {
+  ApiError,
+  askForLogin,
+  call,
+  generation,
+  isOffline,
+  noteUser,
+  restarts,
+  token,
+  type Arguments,
+} from './client';
 import type { Providers, Role, Session, Status } from './types';
 
 export const group = ref('');
@@ -12,6 +22,20 @@ export const session = shallowRef<Session>();
 export const providers = shallowRef<Providers>({});
 export const status = shallowRef<Status>();
 export const statusError = ref('');
+
+export const isHidden = ref(document.hidden);
+/** The tab has been hidden since the status was read. */
+export const isStatusOld = ref(false);
+/** The status is recent, and the node has confirmed that it has the group's latest block. */
+export const isCurrent = computed(
+  () =>
+    !isOffline.value &&
+    !isStatusOld.value &&
+    !statusError.value &&
+    status.value !== undefined &&
+    !status.value.is_stale,
+);
+
 export const labels = shallowRef(new Map<string, string>());
 /** Changes with every new block, and not with each answer. */
 export const head = computed(() => status.value?.hash);
@@ -21,6 +45,10 @@ export const indexProgress = computed(() => {
   const LAG_MAX = 200,
     { number = 0, tokens_indexed: indexed = null } = status.value ?? {};
   return indexed !== null && number - indexed > LAG_MAX && !session.value?.is_development ? indexed : undefined;
+});
+
+document.addEventListener('visibilitychange', () => {
+  isHidden.value = document.hidden;
 });
 
 const ROLES: Role[] = ['none', 'viewer', 'developer', 'admin'];
@@ -39,11 +67,11 @@ export const callGroup = <Answer>(method: string, given: Arguments = {}): Promis
   call(method, { group: group.value, ...given });
 
 export async function web3<Answer>(method: string, ...params: unknown[]): Promise<Answer> {
-  const { result, error } = await callGroup<{ result: Answer; error?: { message: string; data?: string } }>(
-    `web3/${method}`,
-    { params },
-  );
-  if (error) throw new ApiError(error.message, 200, error.data);
+  const { result, error } = await callGroup<{
+    result: Answer;
+    error?: { code: number; message: string; data?: string };
+  }>(`web3/${method}`, { params });
+  if (error) throw new ApiError(error.message, 200, error.data, error.code);
   return result;
 }
 
@@ -95,7 +123,8 @@ export async function readSession(): Promise<void> {
   if (!group.value || group.value === '-') group.value = known.groups?.[0]?.id ?? '';
 }
 
-let readFor = '';
+let readFor = '',
+  startedMs = 0;
 
 export async function refresh(): Promise<void> {
   try {
@@ -103,10 +132,16 @@ export async function refresh(): Promise<void> {
       isNew = wanted !== readFor;
     if (isNew) await readSession();
     const now = await callGroup<Status>('status');
-    if (status.value && status.value.started_ms !== now.started_ms) generation.value++;
-    if (now.group === group.value) status.value = now;
+    const hasRestarted = startedMs !== 0 && startedMs !== now.started_ms;
+    startedMs = now.started_ms;
+    if (hasRestarted) restarts.value++;
+    if (now.group !== group.value) return;
+    if (hasRestarted || (status.value && !now.is_stale && (status.value.is_stale || statusError.value)))
+      generation.value++;
+    status.value = now;
     statusError.value = '';
-    if (isNew || Date.now() - labelsReadAt > 60_000) await readLabels();
+    isStatusOld.value = isHidden.value;
+    if (isNew || Date.now() - labelsReadAt > 60_000) await readLabels().catch(() => undefined);
     readFor = wanted;
   } catch (error) {
     readFor = '';
@@ -122,11 +157,12 @@ export async function follow(): Promise<never> {
     },
     { flush: 'sync' },
   );
-  watch([group, generation], () => {
+  watch([group, generation, isHidden], () => {
+    if (isHidden.value) isStatusOld.value = true;
     if (session.value) void refresh();
   });
   for (;;) {
-    if (!document.hidden || !session.value) await refresh();
+    if (!isHidden.value || !session.value) await refresh();
     await new Promise(done => setTimeout(done, 1_000));
   }
 }

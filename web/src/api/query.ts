@@ -1,42 +1,133 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// What a component reads and does, with the state that it draws meanwhile.
-import { onScopeDispose, ref, shallowReactive, watch, type Ref, type WatchSource } from 'vue';
+// Every read of a component is a query, and everything that it does is an action. The result of either belongs to the
+// inputs, the user and the connection that produced it. Other inputs, another user or another group clear it. While it
+// may be out of date, the whole page is grey and shows no green (see `greyPageWhile`).
+import { computed, onScopeDispose, ref, shallowReactive, watch, watchEffect, type Ref, type WatchSource } from 'vue';
 import { messageOf } from '../text/format';
-import { generation, type Arguments } from './client';
-import { callGroup, head, indexProgress } from './node';
+import { ApiError, generation, isOffline, restarts, userChanges, type Arguments } from './client';
+import { callGroup, group, head, indexProgress, isHidden } from './node';
 import type { Cursor, Page } from './types';
 
+const RETRY_MS = 2_000;
+
+/** The queries whose value has not been confirmed since the connection was interrupted or the tab was hidden. */
+const outdated = shallowReactive(new Set<object>());
+
+/** Greys the page while any query is out of date, and while the condition is true. */
+export function greyPageWhile(condition: () => boolean): void {
+  const isGrey = computed(() => isOffline.value || outdated.size > 0 || condition());
+  watchEffect(() => document.documentElement.toggleAttribute('data-outdated', isGrey.value), { flush: 'sync' });
+}
+
 export interface Query<Value> {
+  /** Undefined until it is read for the present inputs, and after the node has rejected a read. */
   value?: Value;
   error: string;
+  isBusy: boolean;
+  /** Reads again, and shows the present value meanwhile. */
   reload: () => Promise<void>;
 }
 
-/** Reads at once, whenever a source changes, and every `everyMs` while the tab is seen. One read runs at a time. */
-export function useQuery<Value>(read: () => Promise<Value>, sources: WatchSource[] = [], everyMs = 0): Query<Value> {
-  let isReading = false,
-    isWanted = false;
-  const query: Query<Value> = shallowReactive({ value: undefined, error: '', reload });
-  async function reload(): Promise<void> {
-    isWanted = true;
-    if (isReading) return;
-    isReading = true;
-    while (isWanted) {
-      isWanted = false;
-      Object.assign(
-        query,
-        await read().then(
-          value => ({ value, error: '' }),
-          error => ({ error: messageOf(error) }),
-        ),
-      );
-    }
-    isReading = false;
+/** When to read again for the same inputs. */
+export interface Refresh {
+  on?: WatchSource[];
+  /** The pause between reads. With 0, there is no polling. */
+  everyMs?: number | (() => number);
+  whileHidden?: boolean;
+}
+
+/**
+ * Reads immediately, and again when an input or the connection changes. One read runs at a time. A long read can stop
+ * early once `isWanted` returns false, because its result is then dropped.
+ */
+export function useQuery<Value>(
+  read: (isWanted: () => boolean) => Promise<Value>,
+  inputs: WatchSource[] = [],
+  { on = [], everyMs = 0, whileHidden = false }: Refresh = {},
+): Query<Value> {
+  const query: Query<Value> = shallowReactive({ value: undefined, error: '', isBusy: false, reload });
+  const pauseMs = typeof everyMs === 'number' ? () => everyMs : everyMs;
+  let origin = 0, // Counts the changes that invalidate a read under way.
+    isDue = false,
+    isInterrupted = false,
+    isDisposed = false,
+    reading = Promise.resolve(),
+    timer: ReturnType<typeof setTimeout> | undefined;
+
+  function markOutdated(): void {
+    if (query.value !== undefined) outdated.add(query);
   }
-  watch([generation, ...sources], reload, { immediate: true });
-  const timer = everyMs ? setInterval(() => document.hidden || isReading || reload(), everyMs) : undefined;
-  onScopeDispose(() => clearInterval(timer));
+
+  function show(value: Value | undefined, error = ''): void {
+    Object.assign(query, { value, error });
+    outdated.delete(query);
+  }
+
+  async function readOnce(): Promise<void> {
+    const startedAt = origin,
+      isWanted = (): boolean => startedAt === origin;
+    isInterrupted = false;
+    try {
+      const value = await read(isWanted);
+      if (isWanted()) show(value);
+    } catch (error) {
+      if (!isWanted()) return;
+      isInterrupted = error instanceof ApiError && error.isInterruption;
+      show(isInterrupted ? query.value : undefined, messageOf(error));
+      markOutdated();
+    }
+  }
+
+  async function readWhileDue(): Promise<void> {
+    query.isBusy = true;
+    while (isDue && !isDisposed) {
+      isDue = false;
+      await readOnce();
+    }
+    query.isBusy = false;
+    // In a hidden tab, browsers slow an interval to one run a minute, but not a timer that is set after a response.
+    const ms = isInterrupted ? Math.min(RETRY_MS, pauseMs() || RETRY_MS) : pauseMs();
+    if (ms && !isDisposed) timer = setTimeout(poll, ms);
+  }
+
+  function reload(): Promise<void> {
+    clearTimeout(timer);
+    isDue = true;
+    if (!query.isBusy) reading = readWhileDue();
+    return reading;
+  }
+
+  function poll(): void {
+    if (whileHidden || !isHidden.value) void reload();
+    else markOutdated();
+  }
+
+  function restart(): void {
+    origin++;
+    void reload();
+  }
+
+  watch([userChanges, group, ...inputs], () => {
+    show(undefined);
+    restart();
+  });
+  watch(generation, () => {
+    markOutdated();
+    restart();
+  });
+  watch(on, reload);
+  watch(isHidden, hides => {
+    if (!hides && (pauseMs() || isInterrupted)) void reload();
+  });
+  watch(pauseMs, ms => (ms ? reload() : clearTimeout(timer)));
+  onScopeDispose(() => {
+    isDisposed = true;
+    origin++;
+    clearTimeout(timer);
+    outdated.delete(query);
+  });
+  void reload();
   return query;
 }
 
@@ -57,36 +148,68 @@ export function usePages<Item>(method: string, given: () => Arguments, ask = cal
   );
   watch(wanted, () => {
     trail.value = [];
-    query.value = undefined;
   });
   const read = (more: Arguments): Promise<Page<Item>> => ask(method, { ...given(), ...more });
-  const query = useQuery(
-    () => read({ before: trail.value.at(-1) }),
-    [wanted, () => trail.value.at(-1) ?? head.value, indexProgress],
+  const query = useQuery(() => read({ before: trail.value.at(-1) }), [wanted, () => trail.value.at(-1)], {
+    on: [() => trail.value.length > 0 || head.value, indexProgress],
     everyMs,
-  );
+  });
   return { query, trail, read };
 }
 
-export interface Action {
-  isBusy: boolean;
-  isDone: boolean;
-  error: string;
-  run: (work: () => Promise<unknown>) => Promise<void>;
+export interface Action<Value = unknown> {
+  readonly isBusy: boolean;
+  /** The last run succeeded, and its inputs, user and connection still apply. */
+  readonly isDone: boolean;
+  /** What that run returned. */
+  readonly value?: Value;
+  readonly error: string;
+  /** Does nothing while another run is under way. Never throws. */
+  run: (work: () => Promise<Value>) => Promise<void>;
+  /** Does what a change of the inputs does. */
+  clear: () => void;
 }
 
-export function useAction(): Action {
-  const action: Action = shallowReactive({ isBusy: false, isDone: false, error: '', run });
-  async function run(work: () => Promise<unknown>): Promise<void> {
+/**
+ * A change of an input also drops the result of a run under way, but not its error, which may say that a change was
+ * partly made. For the same reason, an error outlives a restart of the node.
+ */
+export function useAction<Value = unknown>(inputs: WatchSource[] = []): Action<Value> {
+  const action = shallowReactive({
+    isBusy: false,
+    isDone: false,
+    value: undefined as Value | undefined,
+    error: '',
+    run,
+    clear,
+  });
+  let origin = 0;
+
+  function dropResult(): void {
+    Object.assign(action, { isDone: false, value: undefined });
+  }
+
+  function clear(): void {
+    origin++;
+    dropResult();
+    action.error = '';
+  }
+
+  async function run(work: () => Promise<Value>): Promise<void> {
     if (action.isBusy) return;
-    Object.assign(action, { isBusy: true, isDone: false, error: '' });
+    clear();
+    const startedAt = origin;
+    action.isBusy = true;
     try {
-      await work();
-      action.isDone = true;
+      const value = await work();
+      if (startedAt === origin) Object.assign(action, { isDone: true, value });
     } catch (error) {
       action.error = messageOf(error);
     }
     action.isBusy = false;
   }
+
+  watch([userChanges, group, ...inputs], clear, { flush: 'sync' });
+  watch(restarts, dropResult, { flush: 'sync' });
   return action;
 }

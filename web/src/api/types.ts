@@ -58,6 +58,7 @@ export interface Status {
   is_sm: boolean;
   consensus: string;
   is_governed: boolean;
+  is_stale: boolean;
   number: number;
   hash: string;
   epoch: number;
@@ -79,6 +80,12 @@ export type WasmKind = 'stylus' | 'liquid';
 export type ContractKind = 'evm' | WasmKind;
 
 export type Match = 'exact' | 'partial';
+
+/** What a command or a task reports of its checks. */
+export interface Verdict {
+  verdict: 'passed' | 'failed' | 'incomplete';
+  unchecked: string[];
+}
 
 export type Cursor = number | string;
 /** Lists of token balances also state which blocks they cover. */

@@ -33,7 +33,9 @@ interface Verification {
 
 const props = defineProps<{ process?: string; version: number }>();
 const emit = defineEmits<{ services: [names: string[]] }>();
-const check = useQuery(() => call<Verification>('audit-verify', { process: props.process }), [() => props.version]);
+const check = useQuery(() => call<Verification>('audit-verify', { process: props.process }), [() => props.process], {
+  on: [() => props.version],
+});
 watch(
   () => check.value,
   verified => emit('services', verified?.processes ?? []),

@@ -3,7 +3,7 @@
 <script setup lang="ts">
 // A button for one method of /api/v1, which asks before it acts.
 import { ref } from 'vue';
-import { call, type Arguments } from '../api/client';
+import { change, type Arguments } from '../api/client';
 import { consoleCommand, request } from '../api/equivalents';
 import { useAction } from '../api/query';
 import { visible } from '../text/format';
@@ -23,17 +23,17 @@ const props = defineProps<{
 }>();
 const emit = defineEmits<{ open: []; done: [] }>();
 const isOpen = ref(false),
-  action = useAction();
+  action = useAction([() => JSON.stringify(props.given)]);
 
 function open(): void {
-  Object.assign(action, { error: '', isDone: false });
+  action.clear();
   isOpen.value = true;
   emit('open');
 }
 
 const act = (): Promise<void> =>
   action.run(async () => {
-    await call(props.method, props.given).finally(() => emit('done'));
+    await change(props.method, props.given).finally(() => emit('done'));
     isOpen.value = Boolean(props.success);
   });
 </script>

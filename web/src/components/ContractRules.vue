@@ -37,7 +37,8 @@ const state = useQuery(
     administrator: (await read<[string]>(PERMISSIONS, 'getAdmin(address) returns (address)', props.address))[0],
     isAvailable: (await read<[boolean]>(PERMISSIONS, 'contractAvailable(address) returns (bool)', props.address))[0],
   }),
-  [head],
+  [],
+  { on: [head] },
 );
 const rights = useQuery(
   async () =>
@@ -49,7 +50,8 @@ const rights = useQuery(
           hexOf(method.value, 4),
         )
       : undefined,
-  [head, method],
+  [method],
+  { on: [head] },
 );
 
 const order = (name: string, ...values: (string | bigint)[]): Order =>

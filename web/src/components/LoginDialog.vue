@@ -26,8 +26,8 @@ watch(wantedLogin, wanted => {
 });
 
 function clearErrors(): void {
-  action.error = '';
-  redirect.error = '';
+  action.clear();
+  redirect.clear();
   oidcError.value = '';
 }
 

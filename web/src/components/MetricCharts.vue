@@ -37,7 +37,7 @@ const samples = useQuery(
     );
   },
   [seconds],
-  10_000,
+  { everyMs: 10_000 },
 );
 
 const charts = computed(() =>

@@ -12,16 +12,20 @@ import TextField from './TextField.vue';
 
 const props = defineProps<{ address: string }>();
 const typed = ref('0');
-const slots = useQuery(async () => {
-  const first = valueOf({ name: t('slot', '槽位'), type: 'uint256' }, typed.value || '0') as bigint;
-  const places = Array.from({ length: 8 }, (_, i) => `0x${BigInt.asUintN(256, first + BigInt(i)).toString(16)}`);
-  return Promise.all(
-    places.map(async place => ({
-      place,
-      value: await web3<string>('eth_getStorageAt', props.address, place, 'latest'),
-    })),
-  );
-}, [head]);
+const slots = useQuery(
+  async () => {
+    const first = valueOf({ name: t('slot', '槽位'), type: 'uint256' }, typed.value || '0') as bigint;
+    const places = Array.from({ length: 8 }, (_, i) => `0x${BigInt.asUintN(256, first + BigInt(i)).toString(16)}`);
+    return Promise.all(
+      places.map(async place => ({
+        place,
+        value: await web3<string>('eth_getStorageAt', props.address, place, 'latest'),
+      })),
+    );
+  },
+  [],
+  { on: [head] },
+);
 watch(typed, slots.reload);
 </script>
 

@@ -46,15 +46,19 @@ async function rowsFrom(first: string): Promise<{ rows: string[][]; isKeyValue: 
   }
 }
 
-const table = useQuery(async () => {
-  const [[isNumeric, keyName, columns]] = await read<[[bigint, string, string[]]]>(
-    TABLES,
-    'descWithKeyOrder(string) returns ((uint8, string, string[]))',
-    props.path,
-  );
-  const { rows, isKeyValue } = await rowsFrom(fromKey.value || (isNumeric ? LEAST_NUMBER : ''));
-  return { keyName, columns, isKeyValue, rows: rows.slice(0, SIZE), next: rows[SIZE]?.[0] };
-}, [head, fromKey]);
+const table = useQuery(
+  async () => {
+    const [[isNumeric, keyName, columns]] = await read<[[bigint, string, string[]]]>(
+      TABLES,
+      'descWithKeyOrder(string) returns ((uint8, string, string[]))',
+      props.path,
+    );
+    const { rows, isKeyValue } = await rowsFrom(fromKey.value || (isNumeric ? LEAST_NUMBER : ''));
+    return { keyName, columns, isKeyValue, rows: rows.slice(0, SIZE), next: rows[SIZE]?.[0] };
+  },
+  [fromKey],
+  { on: [head] },
+);
 watch(
   () => table.value?.columns.length,
   length => {

@@ -38,10 +38,9 @@ function openingOf({ older, genesis_balance: wei }: HistoryPage): string | undef
 async function methodOf(one: TransactionSummary): Promise<[string, string]> {
   return [one.hash, one.to && one.input !== '0x' ? await methodName(await recipientOf(one), one.input) : ''];
 }
-const methods = useQuery(
-  async () => new Map(await Promise.all((pages.query.value?.items ?? []).map(methodOf))),
-  [() => pages.query.value],
-);
+const methods = useQuery(async () => new Map(await Promise.all((pages.query.value?.items ?? []).map(methodOf))), [], {
+  on: [() => pages.query.value],
+});
 
 const HEADS = ['hash', 'block', 'time', 'from', 'to', 'method', 'wei', 'status'];
 const ACCOUNT_HEADS = ['received_wei', 'paid_wei', 'fee_wei'];

@@ -2,6 +2,8 @@
 <!-- Copyright the Hanse authors -->
 <script setup lang="ts">
 import { computed, ref, watchEffect } from 'vue';
+import { isOffline } from '../api/client';
+import { greyPageWhile } from '../api/query';
 import ErrorNote from '../components/ErrorNote.vue';
 import mark from '../mark.svg';
 import { visible } from '../text/format';
@@ -15,7 +17,7 @@ import FilePage from './FilePage.vue';
 import LogSearchPage from './LogSearchPage.vue';
 import PlanPage from './PlanPage.vue';
 import { followRun, run } from './run';
-import { filePath, isOffline, isSignedIn, loginError, signIn } from './session';
+import { filePath, isSignedIn, loginError, signIn } from './session';
 import StateTag from './StateTag.vue';
 import TopologyPage from './TopologyPage.vue';
 
@@ -56,6 +58,7 @@ addEventListener('focus', () => {
 watchEffect(() => {
   document.title = `${page.value.title} · Hanse`;
 });
+greyPageWhile(() => false);
 void load();
 </script>
 

@@ -1,6 +1,7 @@
 <!-- SPDX-License-Identifier: Apache-2.0 -->
 <!-- Copyright the Hanse authors -->
 <script setup lang="ts">
+import { ref } from 'vue';
 import { useQuery } from '../api/query';
 import DataTable from '../components/DataTable.vue';
 import ErrorNote from '../components/ErrorNote.vue';
@@ -8,31 +9,32 @@ import SameAs from '../components/SameAs.vue';
 import { count, time, visible } from '../text/format';
 import { t } from '../text/language';
 import { NButton } from '../ui';
+import { view } from './draft';
 import PlanFindings from './PlanFindings.vue';
 import PlanSteps from './PlanSteps.vue';
+import { run } from './run';
 import { call } from './session';
 import StateTag from './StateTag.vue';
 import type { Observed, Process } from './types';
 import { term } from './words';
 
-const query = useQuery(async () => ({ ...(await call<Observed>('status', { verify: true })).status, at: Date.now() }));
+const comparisons = ref(0);
+const query = useQuery(
+  async () => ({ ...(await call<Observed>('status', { verify: true })).status, at: Date.now() }),
+  [comparisons, () => view.value?.revision, () => run.value?.running],
+);
 const blocksOf = (process: Process): string =>
   process.groups
     .filter(group => !group.error)
     .map(group => `${group.id} ${count(group.block)}`)
     .join(', ');
-
-function refresh(): Promise<void> {
-  Object.assign(query, { value: undefined, error: '' });
-  return query.reload();
-}
 </script>
 
 <template>
   <div class="stack">
     <section class="panel">
       <div class="row spread">
-        <NButton :loading="!query.value && !query.error" @click="refresh">{{ t('Compare again', '重新比对') }}</NButton>
+        <NButton :loading="query.isBusy" @click="comparisons++">{{ t('Compare again', '重新比对') }}</NButton>
         <span v-if="query.value" class="faint">{{ time(query.value.at) }}</span>
       </div>
       <ErrorNote :error="query.error" />

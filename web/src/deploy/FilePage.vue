@@ -41,12 +41,8 @@ async function showProblem(): Promise<void> {
   requestAnimationFrame(() => document.querySelector('[data-problem]')?.scrollIntoView({ block: 'center' }));
 }
 
-watch(draft, () => {
-  saving.error = '';
-});
-watch(isDirty, () => {
-  if (isDirty.value) saving.isDone = false;
-});
+// Saving empties the draft, which is not an edit.
+watch(draft, () => (isDirty.value || saving.error) && saving.clear());
 onActivated(refreshView);
 </script>
 

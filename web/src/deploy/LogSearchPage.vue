@@ -1,7 +1,7 @@
 <!-- SPDX-License-Identifier: Apache-2.0 -->
 <!-- Copyright the Hanse authors -->
 <script setup lang="ts">
-import { computed, reactive, shallowRef } from 'vue';
+import { computed, reactive } from 'vue';
 import { useAction } from '../api/query';
 import ChoiceField from '../components/ChoiceField.vue';
 import DataTable from '../components/DataTable.vue';
@@ -17,8 +17,8 @@ import { call } from './session';
 import type { LogLines } from './types';
 
 const query = reactive({ text: '', process: '', level: '', since: '', until: '', lines: '200' });
-const found = shallowRef<LogLines>(),
-  searching = useAction();
+const searching = useAction<LogLines>([() => JSON.stringify(query)]);
+const found = computed(() => searching.value);
 
 const processKinds = SECTION_KINDS.filter(kind => kind.fields.some(field => field.refers === 'host')).map(
   kind => kind.kind,
@@ -28,10 +28,9 @@ const processes = computed(() =>
 );
 const withAll = (names: string[]): string[][] => [['', t('All', '全部')], ...names.map(name => [name, name])];
 
-async function search(): Promise<void> {
+function search(): Promise<LogLines> {
   const { text, process, level, since, until, lines } = query;
-  found.value = undefined;
-  found.value = await call<LogLines>('logs', {
+  return call<LogLines>('logs', {
     text,
     level,
     since: since.trim(),

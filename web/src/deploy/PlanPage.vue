@@ -1,7 +1,7 @@
 <!-- SPDX-License-Identifier: Apache-2.0 -->
 <!-- Copyright the Hanse authors -->
 <script setup lang="ts">
-import { computed, ref, shallowRef, watch } from 'vue';
+import { computed, ref, watch } from 'vue';
 import { useAction } from '../api/query';
 import ChoiceField from '../components/ChoiceField.vue';
 import ErrorNote from '../components/ErrorNote.vue';
@@ -18,10 +18,11 @@ import type { Goal } from './types';
 import { term } from './words';
 
 const goal = ref<Goal>('apply'),
-  accept = ref<string[]>([]),
-  review = shallowRef<Review>();
-const planning = useAction(),
+  accept = ref<string[]>([]);
+// A plan is used once, and only with the options and the file that it was made for.
+const planning = useAction<Review>([goal, accept, () => run.value?.id]),
   starting = useAction();
+const review = computed(() => planning.value);
 
 const goals = computed(() => [
   ['apply', t('Apply the file; running processes keep their release', '应用部署文件（运行中的进程保持当前版本）')],
@@ -48,28 +49,20 @@ const figures = computed(() => {
 });
 const hasRefusal = computed(() => steps.value.some(step => step.refused));
 
-async function makePlan(): Promise<void> {
+async function makePlan(): Promise<Review> {
   const options = { goal: goal.value, accept: accept.value };
-  review.value = undefined;
-  starting.error = '';
-  review.value = { ...options, ...(await call<Pick<Review, 'revision' | 'plan'>>('plan', options)) };
+  starting.clear();
+  return { ...options, ...(await call<Pick<Review, 'revision' | 'plan'>>('plan', options)) };
 }
 
-// A plan is used once, and only with the options and the file that it was made for.
-const forget = (): void => {
-  review.value = undefined;
-};
-watch([goal, accept, () => run.value?.id], forget);
 watch(
   () => view.value?.revision,
-  revision => {
-    if (revision !== review.value?.revision) forget();
-  },
+  revision => review.value && revision !== review.value.revision && planning.clear(),
 );
 
 async function start(reviewed: Review): Promise<void> {
   await starting.run(() => startRun(reviewed));
-  forget();
+  planning.clear();
   accept.value = [];
 }
 </script>

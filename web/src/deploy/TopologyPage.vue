@@ -1,15 +1,7 @@
 <!-- SPDX-License-Identifier: Apache-2.0 -->
 <!-- Copyright the Hanse authors -->
-<script lang="ts">
-import { shallowRef } from 'vue';
-import type { Observed } from './types';
-
-// This outlives the component, so that returning to the page shows the previous picture while the hosts are queried.
-const latest = shallowRef<Observed & { at: number }>();
-</script>
-
 <script setup lang="ts">
-import { computed, onScopeDispose, ref } from 'vue';
+import { computed, ref } from 'vue';
 import { useQuery } from '../api/query';
 import ErrorNote from '../components/ErrorNote.vue';
 import { count, time, visible } from '../text/format';
@@ -18,23 +10,16 @@ import { NButton } from '../ui';
 import PlanFindings from './PlanFindings.vue';
 import { call } from './session';
 import TopologyPicture from './TopologyPicture.vue';
+import type { Observed } from './types';
 
 // Each refresh logs in to every host.
 const REFRESH_MS = 10_000;
 
-const isLive = ref(true),
-  isReading = ref(false);
-const query = useQuery(async () => {
-  isReading.value = true;
-  const observed = await call<Observed>('status').finally(() => {
-    isReading.value = false;
-  });
-  latest.value = { ...observed, at: Date.now() };
+const isLive = ref(true);
+const query = useQuery(async () => ({ ...(await call<Observed>('status')), at: Date.now() }), [], {
+  everyMs: () => (isLive.value ? REFRESH_MS : 0),
 });
-const timer = setInterval(() => {
-  if (isLive.value && !isReading.value && !document.hidden) void query.reload();
-}, REFRESH_MS);
-onScopeDispose(() => clearInterval(timer));
+const latest = computed(() => query.value);
 
 const figures = computed(() => {
   if (!latest.value) return [];
@@ -79,7 +64,7 @@ const proposals = computed(
           <div class="row">
             <span class="faint">{{ time(latest.at) }}</span>
             <label><input v-model="isLive" type="checkbox" /> {{ t('Live', '自动刷新') }}</label>
-            <NButton :loading="isReading" @click="query.reload">{{ t('Refresh', '刷新') }}</NButton>
+            <NButton :loading="query.isBusy" @click="query.reload">{{ t('Refresh', '刷新') }}</NButton>
           </div>
         </div>
         <TopologyPicture :observed="latest" />

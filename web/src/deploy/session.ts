@@ -2,23 +2,21 @@
 // Copyright the Hanse authors
 // Calls the API of `hanse deploy console`. The session is kept in local storage, which no other port can read.
 import { ref } from 'vue';
-import { ApiError } from '../api/client';
+import { ApiError, exchange } from '../api/client';
 import { messageOf } from '../text/format';
 import { t } from '../text/language';
 
 export const isSignedIn = ref(false),
-  isOffline = ref(false),
   loginError = ref('');
 export const filePath = ref(localStorage.getItem('deploy-file') ?? '');
 
 async function post<Answer>(method: string, token: string, given: object): Promise<Answer> {
-  const request = { method: 'POST', headers: { Authorization: `Bearer ${token}` }, body: JSON.stringify(given) };
-  const response = await fetch(`/api/deploy/${method}`, request).catch(() => undefined);
-  isOffline.value = !response;
+  const request = { headers: { Authorization: `Bearer ${token}` }, body: JSON.stringify(given) };
+  const response = await exchange(`/api/deploy/${method}`, request);
   if (!response) throw new ApiError(t('hanse deploy console is not responding.', 'hanse deploy console 无响应。'), 0);
   if (response.status === 401) isSignedIn.value = false;
-  const answer = await response.json().catch(() => ({ error: { text: `HTTP ${response.status}` } }));
-  if (!response.ok) throw new ApiError(answer.error.text, response.status);
+  const answer = response.isJson ? JSON.parse(response.text) : { error: { text: `HTTP ${response.status}` } };
+  if (response.status >= 300) throw new ApiError(answer.error.text, response.status);
   return answer;
 }
 

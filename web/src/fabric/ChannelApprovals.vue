@@ -15,7 +15,9 @@ import { definitionField } from './words';
 const props = defineProps<{ channel: string; blocks: number }>();
 const METHOD = 'channel-approvals';
 const given = () => ({ channel: props.channel });
-const approvals = useQuery(() => call<Approvals>(METHOD, given()), [() => props.blocks]);
+const approvals = useQuery(() => call<Approvals>(METHOD, given()), [() => JSON.stringify(given())], {
+  on: [() => props.blocks],
+});
 </script>
 
 <template>

@@ -41,7 +41,8 @@ const outlooks = useQuery(
 const after = useQuery(
   async () =>
     isOpen.value && account.value ? stateAfterAgreeing(props.proposal.id, account.value.address) : undefined,
-  [head, () => account.value?.address],
+  [() => account.value?.address],
+  { on: [head] },
 );
 </script>
 

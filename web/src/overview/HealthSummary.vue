@@ -37,7 +37,7 @@ const expiry = useQuery(
     return first && { name: visible(first.name), days: Math.floor((first.until_ms - Date.now()) / 86_400_000) };
   },
   [],
-  60_000,
+  { everyMs: 60_000 },
 );
 
 const closed = new Set<number>();
@@ -51,7 +51,7 @@ const openProposals = useQuery(
     return ids.filter(id => !closed.has(id)).length;
   },
   [],
-  5_000,
+  { everyMs: 5_000 },
 );
 </script>
 

@@ -54,19 +54,25 @@ const tab = computed({
   get: () => String(route.query.tab ?? 'transactions'),
   set: name => void router.replace({ query: { tab: name } }),
 });
-const account = useQuery(async () => callGroup<Account>('account', { address: parseAddress(props.address) }), [head]);
+const account = useQuery(async () => callGroup<Account>('account', { address: parseAddress(props.address) }), [], {
+  on: [head],
+});
 const isProxy = ref(false),
-  contract = useQuery(async () => {
-    const found = await readContract(own);
-    isProxy.value = Boolean(found.implementation);
-    return found;
-  }, [() => isProxy.value && head.value, () => account.value?.code_size]);
+  contract = useQuery(
+    async () => {
+      const found = await readContract(own);
+      isProxy.value = Boolean(found.implementation);
+      return found;
+    },
+    [],
+    { on: [() => isProxy.value && head.value, () => account.value?.code_size] },
+  );
 const standard = computed(() => token.value?.standard);
 const abi = computed(() =>
   contract.value?.abi.length ? contract.value.abi : withKind(methodsOf(standard.value), contract.value?.kind ?? null),
 );
 useQuery(readLabels);
-const token = useQuery(() => totalsOf(own), [head, indexProgress]);
+const token = useQuery(() => totalsOf(own), [], { on: [head, indexProgress] });
 const state = useQuery(
   async () =>
     status.value!.is_governed
@@ -74,7 +80,8 @@ const state = useQuery(
           Number((await read<[bigint]>(ACCOUNTS, 'getAccountStatus(address) returns (uint8)', own))[0])
         ]
       : undefined,
-  [head],
+  [],
+  { on: [head] },
 );
 
 // A Liquid contract has no storage slots and rejects coins.

@@ -23,11 +23,9 @@ const route = useRoute(),
   tasks = useTasks(),
   filter = ref(''),
   top = ref<HTMLElement>();
-const jobs = useQuery(
-  async () => (may('admin') ? call<JobSummary[]>('task-jobs') : undefined),
-  [() => may('admin')],
-  3_000,
-);
+const jobs = useQuery(async () => (may('admin') ? call<JobSummary[]>('task-jobs') : undefined), [() => may('admin')], {
+  everyMs: 3_000,
+});
 const chosen = computed(() => tasks.value?.find(task => task.name === route.query.task));
 const jobId = computed(() => Number(route.query.job));
 // A link can fill in only these fields, so that it cannot set a collapsed option such as `force`.

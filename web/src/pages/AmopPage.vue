@@ -24,7 +24,7 @@ const messages = useQuery(
       ? call<{ at_ms: number; text: string; size: number }[]>('amop-listen', { topic: topic.value })
       : undefined,
   [topic],
-  1_000,
+  { everyMs: 1_000 },
 );
 const amop = (verb: string, options: string[], ...words: unknown[]): string =>
   command('amop', verb, '--rpc', `http://${session.value?.native}`, ...options, '--', ...words.map(String));

@@ -28,7 +28,7 @@ const given = () => ({
   first: first.value || undefined,
   count: PAGE_SIZE,
 });
-const tx = useQuery(() => call<TransactionDetails>(METHOD, given()), [first]);
+const tx = useQuery(() => call<TransactionDetails>(METHOD, given()), [], { on: [first] });
 </script>
 
 <template>

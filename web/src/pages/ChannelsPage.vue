@@ -22,7 +22,7 @@ const route = useRoute();
 const channels = useQuery(
   async () => (offers('channels') ? call<Channel[]>('channels') : []),
   [() => offers('channels')],
-  2_000,
+  { everyMs: 2_000 },
 );
 const chosen = computed(() =>
   channels.value?.find(one => (route.query.channel ? one.channel === route.query.channel : one.peer)),

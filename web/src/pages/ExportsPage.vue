@@ -30,7 +30,7 @@ const PHASES = new Map(
     unreachable: '无法连接',
   }),
 );
-const exporters = useQuery(() => call<Exporter[]>('exporters'), [], 5_000);
+const exporters = useQuery(() => call<Exporter[]>('exporters'), [], { everyMs: 5_000 });
 const heads = computed(() => [
   t('Name', '名称'),
   t('Phase', '阶段'),

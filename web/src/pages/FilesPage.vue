@@ -37,23 +37,27 @@ watch(path, () => {
   first.value = 0;
 });
 
-const found = useQuery(async () => {
-  const at = path.value,
-    [address] = await read<[string]>(FILES, 'readlink(string) returns (address)', at);
-  if (BigInt(address)) return { at, address, files: [], total: 0 };
-  const [left, files] = await read<[bigint, [string, string, string[]][]]>(
-    FILES,
-    'list(string, uint256, uint256) returns (int256, (string, string, string[])[])',
-    at,
-    first.value,
-    SIZE,
-  );
-  if (left < 0n) throw new Error(t(`${at} does not exist`, `${at} 不存在`));
-  // Listing a contract's own path returns one entry with its address.
-  const contract = files[0]?.[2][0];
-  if (contract?.length === 40) return { at, address: `0x${contract}`, isContract: true, files: [], total: 0 };
-  return { at, files, total: first.value + files.length + Number(left) };
-}, [path, first, head]);
+const found = useQuery(
+  async () => {
+    const at = path.value,
+      [address] = await read<[string]>(FILES, 'readlink(string) returns (address)', at);
+    if (BigInt(address)) return { at, address, files: [], total: 0 };
+    const [left, files] = await read<[bigint, [string, string, string[]][]]>(
+      FILES,
+      'list(string, uint256, uint256) returns (int256, (string, string, string[])[])',
+      at,
+      first.value,
+      SIZE,
+    );
+    if (left < 0n) throw new Error(t(`${at} does not exist`, `${at} 不存在`));
+    // Listing a contract's own path returns one entry with its address.
+    const contract = files[0]?.[2][0];
+    if (contract?.length === 40) return { at, address: `0x${contract}`, isContract: true, files: [], total: 0 };
+    return { at, files, total: first.value + files.length + Number(left) };
+  },
+  [path, first],
+  { on: [head] },
+);
 
 const kind = ref('table'),
   name = ref(''),

@@ -25,12 +25,16 @@ async function proposalAt(id: number): Promise<Proposal> {
   return proposal;
 }
 
-const found = useQuery(async () => {
-  if (!status.value!.is_governed) return undefined;
-  const total = await proposalCount(),
-    ids = Array.from({ length: Math.min(SIZE, total - first.value) }, (_, i) => total - first.value - i);
-  return { total, committee: await readCommittee(), proposals: await Promise.all(ids.map(proposalAt)) };
-}, [head, first]);
+const found = useQuery(
+  async () => {
+    if (!status.value!.is_governed) return undefined;
+    const total = await proposalCount(),
+      ids = Array.from({ length: Math.min(SIZE, total - first.value) }, (_, i) => total - first.value - i);
+    return { total, committee: await readCommittee(), proposals: await Promise.all(ids.map(proposalAt)) };
+  },
+  [],
+  { on: [head, first] },
+);
 const inbox = computed(() =>
   found.value?.proposals.toSorted((a, b) => Number(b.state === 'open') - Number(a.state === 'open')),
 );

@@ -40,7 +40,7 @@ const ACTIONS: Record<string, string[]> = {
 const tasks = useTasks();
 const newGroup = computed(() => tasks.value?.find(task => task.name === 'group-new'));
 const isForced = ref(false);
-const groups = useQuery(() => call<Listed>('groups'), [], 4_000);
+const groups = useQuery(() => call<Listed>('groups'), [], { everyMs: 4_000 });
 // A node cannot give up the last group that it runs.
 const actionsOf = ({ status }: Group): string[] =>
   status === 'running' && groups.value?.groups.filter(one => one.status === 'running').length === 1

@@ -7,6 +7,7 @@ import { consoleCommand, request } from '../api/equivalents';
 import { session } from '../api/node';
 import { useQuery } from '../api/query';
 import ChoiceField from '../components/ChoiceField.vue';
+import CutOffNote from '../components/CutOffNote.vue';
 import ErrorNote from '../components/ErrorNote.vue';
 import SameAs from '../components/SameAs.vue';
 import TextField from '../components/TextField.vue';
@@ -15,6 +16,7 @@ import { visible } from '../text/format';
 import { t } from '../text/language';
 import { NButton } from '../ui';
 
+const LINES_MAX = 300;
 const process = ref(''),
   level = ref('trace'),
   text = ref(''),
@@ -23,23 +25,13 @@ const given = computed(() => ({
   process: process.value || undefined,
   level: level.value,
   text: text.value.trim() || undefined,
-  count: 300,
+  count: LINES_MAX,
 }));
-let shownFor = '';
 
 // A search may read many megabytes, so only the plain end of the log is followed.
-const log = useQuery(
-  async (): Promise<{ lines: string[]; processes: string[] }> => {
-    const wanted = JSON.stringify(given.value),
-      last = shownFor === wanted ? log.value : undefined;
-    if (last && !(isLive.value && !given.value.text)) return last;
-    const found = await call<{ lines: string[]; processes: string[] }>('logs', given.value);
-    shownFor = wanted;
-    return found;
-  },
-  [given],
-  3_000,
-);
+const log = useQuery(() => call<{ lines: string[]; processes: string[] }>('logs', given.value), [given], {
+  everyMs: () => (isLive.value && !given.value.text ? 3_000 : 0),
+});
 </script>
 
 <template>
@@ -73,6 +65,9 @@ const log = useQuery(
     </div>
     <SameAs :command="consoleCommand('logs', given)" :request="request('logs', given)" />
     <ErrorNote :error="log.error" />
+    <CutOffNote v-if="log.value?.lines.length === LINES_MAX" :shown="LINES_MAX">
+      {{ t('Use the filter to find older lines.', '可使用关键字查找更早的日志。') }}
+    </CutOffNote>
     <p v-if="log.value?.lines.length === 0" class="faint">{{ t('No matching log lines.', '没有符合条件的日志。') }}</p>
     <div v-else class="lines mono" lang="en" data-log>
       <p v-for="(line, i) in log.value?.lines" :key="i" :class="line.split(' ')[1]">{{ visible(line) }}</p>

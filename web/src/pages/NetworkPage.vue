@@ -12,7 +12,7 @@ import SameAs from '../components/SameAs.vue';
 import { bytes, count, short, visible } from '../text/format';
 import { t } from '../text/language';
 
-const network = useQuery(() => callGroup<Network>('network'), [], 3_000);
+const network = useQuery(() => callGroup<Network>('network'), [], { everyMs: 3_000 });
 // The node omits counters that are zero. In a site, the gateway services count, and the node has no figures.
 const isCounted = computed(
   () =>

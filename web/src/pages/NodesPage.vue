@@ -27,11 +27,11 @@ interface Process {
   links: { up: boolean }[];
 }
 
-const network = useQuery(() => callGroup<Network>('network'), [], 5_000);
+const network = useQuery(() => callGroup<Network>('network'), [], { everyMs: 5_000 });
 const site = useQuery(
   async () => (session.value?.is_site ? (await call<{ processes: Process[] }>('site')).processes : undefined),
   [],
-  15_000,
+  { everyMs: 15_000 },
 );
 const outlook = computed(() => outlookOf(status.value!.members, status.value!.quorum));
 const members = computed(() =>

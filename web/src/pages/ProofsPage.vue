@@ -16,7 +16,7 @@ import { t } from '../text/language';
 
 const proof = ref(''),
   given = ref(''),
-  dropping = useAction();
+  dropping = useAction([proof]);
 const groups = useQuery(() => call<{ groups: { group: string; digest?: string }[] }>('groups'));
 // What the user gave; without that, the fingerprint that this node knows its group by.
 const trusted = computed(
@@ -60,10 +60,7 @@ function drop(event: DragEvent): void {
           )
         }}
       </p>
-      <FileField
-        :label="t('Proof file', '证明文件')"
-        :take="text => (proof = text)"
-        @change.capture="proof = dropping.error = ''" />
+      <FileField :label="t('Proof file', '证明文件')" :take="text => (proof = text)" @change.capture="proof = ''" />
       <TextField v-model="proof" type="textarea" :label="t('Or paste the proof', '或粘贴证明内容')" />
       <ErrorNote :error="dropping.error" />
     </section>

@@ -8,7 +8,6 @@ import { recipientOf } from '../abi/contracts';
 import { decodeCallAt } from '../abi/history';
 import { builtInRejection } from '../abi/return-codes';
 import { textIn } from '../abi/values';
-import { isOffline } from '../api/client';
 import { command, groupOptions, request } from '../api/equivalents';
 import { callGroup, group, head, link, session, web3 } from '../api/node';
 import { useAction, useQuery, type Query } from '../api/query';
@@ -57,12 +56,11 @@ const found: Query<{ tx: Transaction; isLink: boolean; input?: Decoded; block?: 
       block: isDecided.value ? await callGroup<Block>('block', { number: tx.block }) : undefined,
     };
   },
-  [firstEvent, () => isDecided.value || head.value],
-  session.value?.is_development ? 2_000 : 0,
+  [],
+  { on: [firstEvent, () => isDecided.value || head.value], everyMs: session.value?.is_development ? 2_000 : 0 },
 );
 
-// A development chain can take a transaction back.
-const tx = computed(() => (found.error && !isOffline.value ? undefined : found.value?.tx));
+const tx = computed(() => found.value?.tx);
 const isScale = computed(() => Boolean(tx.value?.path));
 const input = computed(() => found.value?.input);
 const output = computed(() =>
@@ -70,9 +68,9 @@ const output = computed(() =>
 );
 const explained = useQuery(async () => {
   const shown = tx.value;
-  return shown && { block: shown.block, ...(await explainTransaction(shown, await recipientOf(shown))) };
+  return shown && explainTransaction(shown, await recipientOf(shown));
 }, [() => tx.value?.block, isChinese]);
-const explanation = computed(() => (explained.value?.block === tx.value?.block ? explained.value : undefined));
+const explanation = computed(() => explained.value);
 const inner = computed(() => {
   if (!explained.error) return explanation.value?.inner;
   return tx.value?.reported_failures ? 'failed' : 'unknown';

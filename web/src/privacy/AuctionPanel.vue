@@ -22,16 +22,20 @@ type Bid = [bidder: string, commitment: string, isOpen: boolean, amount: bigint]
 const auction = computed(() => auctions.get(group.value)),
   typed = ref(''),
   action = useAction();
-const chain = useQuery(async () => {
-  const address = auction.value?.address;
-  if (!address) return undefined;
-  const [[bids], [isClosed], [highest]] = await Promise.all([
-    read<[Bid[]]>(address, 'bids() returns ((address,bytes,bool,uint32)[])'),
-    read<[boolean]>(address, 'isClosed() returns (bool)'),
-    read<[bigint]>(address, 'highest() returns (uint32)'),
-  ]);
-  return { bids, isClosed, highest };
-}, [auction, head]);
+const chain = useQuery(
+  async () => {
+    const address = auction.value?.address;
+    if (!address) return undefined;
+    const [[bids], [isClosed], [highest]] = await Promise.all([
+      read<[Bid[]]>(address, 'bids() returns ((address,bytes,bool,uint32)[])'),
+      read<[boolean]>(address, 'isClosed() returns (bool)'),
+      read<[bigint]>(address, 'highest() returns (uint32)'),
+    ]);
+    return { bids, isClosed, highest };
+  },
+  [auction],
+  { on: [head] },
+);
 
 const start = (): Promise<void> =>
   action.run(async () => {

@@ -10,11 +10,15 @@ import { tokenAt, type Token } from './metadata';
 
 const props = defineProps<{ address: string; totals?: TokenTotals }>();
 let isToken = true;
-const token: Query<Token | null> = useQuery(async () => {
-  const found = isToken || props.totals ? await tokenAt(props.address, props.totals?.standard) : null;
-  isToken = Boolean(found ?? token.value);
-  return found;
-}, [head, () => props.totals?.standard]);
+const token: Query<Token | null> = useQuery(
+  async () => {
+    const found = isToken || props.totals ? await tokenAt(props.address, props.totals?.standard) : null;
+    isToken = Boolean(found ?? token.value);
+    return found;
+  },
+  [],
+  { on: [head, () => props.totals?.standard] },
+);
 </script>
 
 <template>

@@ -22,7 +22,7 @@ const disclosing = useAction();
 
 function useTokenQuery<Value>(read: (state: TokenState) => Promise<Value>): Query<Value> {
   const readLatest = async (): Promise<Value> => read(await TokenState.latest(props.connection));
-  return useQuery(() => translated(readLatest), [() => props.lastHash], 5_000);
+  return useQuery(() => translated(readLatest), [], { on: [() => props.lastHash], everyMs: 5_000 });
 }
 
 const holds = useTokenQuery(state => props.wallet.holds(state));

@@ -37,10 +37,10 @@ const balances = useQuery(
       return { visible: await state.publicBalance(wallet.account), hidden: key && (await wallet.funds(state)) };
     }),
   [],
-  5_000,
+  { everyMs: 5_000 },
 );
 
-const pending = useQuery(() => translated(() => props.wallet.pending()), [], 5_000);
+const pending = useQuery(() => translated(() => props.wallet.pending()), [], { everyMs: 5_000 });
 
 const operations = computed(() => [
   ['transfer', t('Transfer (hidden amount)', '转账（金额保密）')],

@@ -14,10 +14,10 @@ import { NButton } from '../ui';
 const props = defineProps<{ button: string; act: (name: string) => unknown; initial?: string; warning?: string }>();
 const isOpen = ref(false),
   name = ref(''),
-  action = useAction();
+  action = useAction([name, isOpen]);
 
 function open(): void {
-  [name.value, action.error, isOpen.value] = [props.initial ?? '', '', true];
+  [name.value, isOpen.value] = [props.initial ?? '', true];
 }
 
 const submit = (): Promise<void> =>
