@@ -47,7 +47,7 @@ export const indexProgress = computed(() => {
   return indexed !== null && number - indexed > LAG_MAX && !session.value?.is_development ? indexed : undefined;
 });
 
-document.addEventListener('visibilitychange', () => {
+addEventListener('visibilitychange', () => {
   isHidden.value = document.hidden;
 });
 
