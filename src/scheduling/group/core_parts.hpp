@@ -47,6 +47,7 @@ struct GroupCore::Parts {
     for (const auto& record : restored.records) {  // their bodies are durable: the pool must not give them up
       const Proposal* proposal = ordering::proposal_in(record);
       if (!proposal) continue;
+      if (proposal->head.epoch == config.epoch) voted = std::max(voted, proposal->head.number);
       const Hash hash = proposal_hash(config.suite, config.chain_id, config.group_id, proposal->head);
       if (replica->find(hash)) pool.proposed(hash, hashes_of(proposal->payload));
     }
@@ -138,7 +139,7 @@ struct GroupCore::Parts {
   const BlockNumber first_whole;
   StartupCheck startup;
   HeadCheck head_check;
-  BlockNumber voted = 0;  // as in SyncStatus
+  BlockNumber voted = 0;  // As in SyncStatus. A commit vote follows its proposal's record, which a restart finds.
   QuorumTime time;
   std::map<BlockNumber, Hash> deciding;  // decided, not yet appended: header hashes
   TimeMs light_decided_at = 0;           // the last block with a transaction that was not heavy

@@ -185,7 +185,7 @@ void GroupCore::Parts::on_message(const NodeId& from, const SyncStatus& message,
   if (message.epoch > replica->epoch() && is_sealer(replica->config(), from))
     sync.hurry(message.number);  // this node may have to vote now
   peer_notes.note(from, message.clock_ms, message.silent, now);
-  if (!message.silent && !message.is_starting)
+  if (!message.silent && !message.is_starting && now > 0)  // A report cannot be dated before the first tick.
     head_check.add_report(
         from, {std::max({message.number, message.voted, replica->decided().number}), message.clock_ms}, appended, now);
   replica->note_clock(peer_notes.clock_ahead().value_or(0));
