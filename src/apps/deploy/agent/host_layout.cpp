@@ -23,6 +23,9 @@
 namespace hanse::deploy {
 namespace {
 
+// The agent's own umask lets everyone read the releases and units. What it writes for a process is private.
+constexpr mode_t kProcessUmask = S_IRWXG | S_IRWXO;
+
 // Access to a key device often depends on a supplementary group, which systemd also gives to the process.
 bool set_groups_of(const struct stat& owner) {
   const passwd* user = ::getpwuid(owner.st_uid);
@@ -39,6 +42,7 @@ bool set_groups_of(const struct stat& owner) {
   struct stat status{};
   const bool must_drop = ::geteuid() == 0 && ::stat(directory.c_str(), &status) == 0 && status.st_uid != 0;
   if (must_drop && (!set_groups_of(status) || ::setgid(status.st_gid) != 0 || ::setuid(status.st_uid) != 0)) ::_exit(1);
+  ::umask(kProcessUmask);
   const auto result = work();
   const std::string line = response_line(result ? Result<std::string>(encode(Text{*result})) : pass(result));
   ::_exit(LineStream(-1, STDOUT_FILENO).write(line + "\n", std::chrono::seconds(10)) ? 0 : 1);
@@ -116,7 +120,7 @@ Result<void> create_process_directory(const HostLayout& layout, const std::strin
   return sync_path(layout.data_directory);
 }
 
-AsOwnerOf::AsOwnerOf(const std::string& directory) {
+AsOwnerOf::AsOwnerOf(const std::string& directory) : previous_umask_(::umask(kProcessUmask)) {
   struct stat status{};
   if (::geteuid() != 0 || ::stat(directory.c_str(), &status) != 0) return;
   ::alarm(120);
@@ -127,6 +131,7 @@ AsOwnerOf::AsOwnerOf(const std::string& directory) {
 }
 
 AsOwnerOf::~AsOwnerOf() {
+  ::umask(previous_umask_);
   if (!is_switched_) return;
   ::alarm(0);
   ::setfsuid(::geteuid());

@@ -47,8 +47,9 @@ Result<void> give_to_service_user(const HostLayout& layout, const std::string& d
 Result<void> create_writable_directory(const HostLayout& layout, const std::string& process, const std::string& path);
 
 // While it exists, this thread accesses files as the owner of `directory`. Root must not follow links that a
-// compromised node has placed in its own directory. It does nothing for other users, or if the directory is absent.
+// compromised node has placed in its own directory. Other users, or an absent directory, cause no switch.
 // If an access blocks, for example on a named pipe, the agent ends after two minutes, which releases its lock.
+// For any user, the files that are created meanwhile are accessible only to their owner.
 class AsOwnerOf {
  public:
   explicit AsOwnerOf(const std::string& directory);
@@ -57,6 +58,7 @@ class AsOwnerOf {
   AsOwnerOf& operator=(const AsOwnerOf&) = delete;
 
  private:
+  unsigned previous_umask_;
   bool is_switched_ = false;
 };
 
