@@ -13,6 +13,7 @@
 #include "fabric/snapshot/import.hpp"
 #include "fabric/snapshot/join_progress.hpp"
 #include "fabric/wire/snapshot.hpp"
+#include "keys/encryption/file_stream.hpp"
 #include "node/stores/encrypted_node.hpp"
 #include "os/disk_usage.hpp"
 #include "os/files.hpp"
@@ -30,14 +31,19 @@ Result<std::vector<std::uint64_t>> query_pending(LocalNetwork& network, const Lo
   return decode_pending_snapshots(response);
 }
 
+bool is_encrypted_snapshot(const fs::path& directory) {
+  const std::string state = directory / fmt::format("{}{}", kPublicStateFiles, kDataSuffix);
+  return encryption::header_of_file(state).value_or(std::nullopt).has_value();
+}
+
 std::vector<CompletedSnapshot> list_completed(const node::ChannelFiles& files, const std::string& channel_id) {
   std::vector<CompletedSnapshot> all;
   std::error_code absent;
   for (fs::directory_iterator at(files.snapshots_folder() + "/completed/" + channel_id, absent), end; at != end;
        at.increment(absent))
     if (const auto metadata = read_snapshot_metadata(at->path()))
-      all.push_back(
-          {metadata->last_block, at->path(), snapshot_hash(*metadata), to_hex(as_bytes(metadata->commit_hash))});
+      all.push_back({metadata->last_block, at->path(), snapshot_hash(*metadata),
+                     to_hex(as_bytes(metadata->commit_hash)), is_encrypted_snapshot(at->path())});
   std::ranges::sort(all, {}, &CompletedSnapshot::block);
   return all;
 }

@@ -30,6 +30,7 @@ struct SnapshotOptions {
 struct CompletedSnapshot {
   std::uint64_t block = 0;
   std::string directory, hash, commit_hash;  // The hashes are in hex.
+  bool is_encrypted = false;
 };
 
 struct PeerSnapshots {

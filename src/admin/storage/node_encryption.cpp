@@ -19,6 +19,7 @@
 #include "node/config/paths.hpp"
 #include "node/stores/closed_group.hpp"
 #include "node/stores/pending_operation.hpp"
+#include "os/directories.hpp"
 #include "os/file_lock.hpp"
 #include "os/files.hpp"
 #include "protocol/genesis.hpp"
@@ -192,6 +193,55 @@ Result<void> wait_for_rotation(const LocalNode& one, const OnProgress& on_progre
   }
 }
 
+Result<void> decrypt_single_file(const std::string& from, const std::string& to) {
+  const auto header = TRY(encryption::header_of_file(from));
+  if (!header) {
+    const auto text = read_text_file(from);
+    if (!text || !encryption::is_encrypted_pem(*text))
+      return fail(Code::bad_request, "{} is not an encrypted key or an encrypted archive file", from);
+    const auto pem = TRY(encryption::decrypt_pem(from, *text));
+    return write_small_file(to, pem, kSecretMode);
+  }
+  const auto file = TRY(encryption::DecryptedFile::open(from));
+  const std::string partial = to + ".decrypting";
+  TRY(write_small_file(partial, "", kSecretMode));
+  std::ofstream out(partial, std::ios::binary);
+  const bool is_written = (out << file->stream().rdbuf() << std::flush).good();
+  if (is_written && !file->error() && ::rename(partial.c_str(), to.c_str()) == 0) return {};
+  std::error_code ignored;
+  fs::remove(partial, ignored);
+  return std::unexpected(file->error().value_or(Error{Code::io, "cannot write " + to}));
+}
+
+Result<void> decrypt_snapshot_files(const fs::path& from, const fs::path& to) {
+  std::error_code error;
+  for (fs::directory_iterator at(from, error), end; !error && at != end; at.increment(error)) {
+    const fs::path copy = to / at->path().filename();
+    if (copy.extension() == ".json") {
+      const std::string text = TRY(read_small_file(at->path()));
+      TRY(write_small_file(copy, text, kSecretMode));
+    } else {
+      TRY(decrypt_single_file(at->path(), copy));
+      TRY(sync_path(copy));
+    }
+  }
+  if (error) return fail(Code::io, "cannot list {}: {}", from.string(), error.message());
+  return sync_path(to);
+}
+
+// The copy appears under its name only when it is complete.
+Result<void> decrypt_snapshot(const fs::path& from, const fs::path& to) {
+  if (!node::path_exists(from / "public_state.data"))
+    return fail(Code::bad_request, "{} is a directory, but not a snapshot of a channel", from.string());
+  const fs::path copy = to.has_filename() ? to : to.parent_path(), partial = copy.string() + ".decrypting";
+  TRY(make_directories(partial));
+  auto written = decrypt_snapshot_files(from, partial);
+  if (written) return publish_path(partial, copy);
+  std::error_code ignored;
+  fs::remove_all(partial, ignored);
+  return written;
+}
+
 }  // namespace
 
 bool is_healthy(const NodeEncryption& status) {
@@ -264,25 +314,10 @@ Result<std::vector<NodeEncryption>> encryption_rotate(const EncryptionRequest& r
 }
 
 Result<void> decrypt_file(const std::string& from, const std::string& to) {
-  if (std::error_code ignored; fs::exists(fs::symlink_status(to, ignored)))
-    return fail(Code::io, "{} already exists; choose another file or remove it", to);
-  const auto header = TRY(encryption::header_of_file(from));
-  if (!header) {
-    const auto text = read_text_file(from);
-    if (!text || !encryption::is_encrypted_pem(*text))
-      return fail(Code::bad_request, "{} is not an encrypted key or an encrypted archive file", from);
-    const auto pem = TRY(encryption::decrypt_pem(from, *text));
-    return write_small_file(to, pem, kSecretMode);
-  }
-  const auto file = TRY(encryption::DecryptedFile::open(from));
-  const std::string partial = to + ".decrypting";
-  TRY(write_small_file(partial, "", kSecretMode));
-  std::ofstream out(partial, std::ios::binary);
-  const bool is_written = (out << file->stream().rdbuf() << std::flush).good();
-  if (is_written && !file->error() && ::rename(partial.c_str(), to.c_str()) == 0) return {};
   std::error_code ignored;
-  fs::remove(partial, ignored);
-  return std::unexpected(file->error().value_or(Error{Code::io, "cannot write " + to}));
+  if (fs::exists(fs::symlink_status(to, ignored)))
+    return fail(Code::io, "{} already exists; choose another file or remove it", to);
+  return fs::is_directory(from, ignored) ? decrypt_snapshot(from, to) : decrypt_single_file(from, to);
 }
 
 }  // namespace hanse::admin

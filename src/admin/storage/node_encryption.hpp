@@ -35,7 +35,7 @@ Result<std::vector<NodeEncryption>> encryption_on(const EncryptionRequest& reque
 // Re-encrypts the nodes under new keys and, unless `no_wait` is set, waits until running nodes have finished.
 Result<std::vector<NodeEncryption>> encryption_rotate(const EncryptionRequest& request, const Notify& notify,
                                                       const OnProgress& on_progress = {});
-// Writes a private key or an archive file in plain form. It never replaces an existing file.
+// Writes a private key, an archive file or a channel's snapshot in plain form. It never replaces an existing file.
 Result<void> decrypt_file(const std::string& from, const std::string& to);
 
 }  // namespace hanse::admin

@@ -14,10 +14,14 @@ Result<cli::Answer> channel_snapshot(const SnapshotOptions& options, cli::Format
   const PeerSnapshots snapshots = TRY(manage_snapshots(options, bar.on_progress()));
   std::string text;
   Json json{{"completed", Json::array()}, {"pending", snapshots.pending}};
-  for (const auto& [block, directory, hash, commit_hash] : snapshots.completed) {
+  for (const auto& [block, directory, hash, commit_hash, is_encrypted] : snapshots.completed) {
     text += fmt::format("block {}: {}\n  snapshot hash {}\n  commit hash   {}\n", block, directory, hash, commit_hash);
-    json["completed"].push_back(
-        {{"block", block}, {"directory", directory}, {"snapshot_hash", hash}, {"commit_hash", commit_hash}});
+    if (is_encrypted) text += fmt::format("  encrypted; export it with: hanse encryption decrypt {} COPY\n", directory);
+    json["completed"].push_back({{"block", block},
+                                 {"directory", directory},
+                                 {"snapshot_hash", hash},
+                                 {"commit_hash", commit_hash},
+                                 {"encrypted", is_encrypted}});
   }
   for (const std::uint64_t block : snapshots.pending) text += fmt::format("block {}: pending\n", block);
   if (text.empty())

@@ -135,11 +135,12 @@ void add_encryption(Commands& commands) {
                    [options](Format) { return render_with(render_encryption, encryption_status(options->folder)); });
   status.add_option("DIR", options->folder, kFolderHelp)->required();
 
-  Command& decrypt = commands.add(noun, "decrypt", "write a decrypted copy of a private key or archive file",
+  Command& decrypt = commands.add(noun, "decrypt", "write a decrypted copy of a private key, archive file or snapshot",
                                   "hanse encryption decrypt /tmp/chain/node0/groups/group0/governor.pem governor.pem",
                                   [options](Format) { return encryption_decrypt(*options); });
-  decrypt.add_option("FILE", options->file, "encrypted file, inside its node or archive directory")->required();
-  decrypt.add_option("TO", options->to, "file to create")->required();
+  decrypt.add_option("FILE", options->file, "encrypted file or channel snapshot, inside its node or archive directory")
+      ->required();
+  decrypt.add_option("TO", options->to, "file or directory to create")->required();
 }
 
 }  // namespace hanse::cli

@@ -7,6 +7,7 @@
 #include "fabric/snapshot/collection_history.hpp"
 #include "fabric/snapshot/format.hpp"
 #include "fabric/snapshot/record_files.hpp"
+#include "keys/encryption/node_keys.hpp"
 #include "os/files.hpp"
 
 namespace hanse::fabric {
@@ -22,6 +23,7 @@ class SnapshotExport {
       : view_(view), reader_(view), directory_(std::move(directory)), stop_(std::move(stop)) {}
 
   Result<std::string> run() {
+    if (const auto file = encryption::keys_file_of(directory_)) keys_ = TRY(encryption::load_node_keys(*file));
     const LedgerHead& head = view_.head;
     StoredConfig config = TRY(read_stored_config(view_));
     metadata_ = {config.channel_id, head.height - 1, head.hash, head.previous_hash, head.commit_hash};
@@ -47,7 +49,7 @@ class SnapshotExport {
       ++count;
     });
     if (count == 0) return status();
-    RecordWriter data(path_of(kTxIdFiles, kDataSuffix));
+    RecordWriter data = create_file(kTxIdFiles, kDataSuffix);
     for (const auto& [size, id] : unusual)
       if (size < kValidIdBytes) data.write_string(id);
     scan(prefix, [&](std::string_view id, std::string_view) {
@@ -61,7 +63,7 @@ class SnapshotExport {
   Result<void> write_collection_history() {
     const auto entries = read_collection_history(reader_);
     if (entries.empty()) return status();
-    RecordWriter data(path_of(kConfigHistoryFiles, kDataSuffix));
+    RecordWriter data = create_file(kConfigHistoryFiles, kDataSuffix);
     for (const auto& [key, collections] : entries) {
       data.write_string(key);
       data.write_string(collections);
@@ -70,7 +72,7 @@ class SnapshotExport {
   }
 
   Result<void> write_public_state(const StateRow& config) {
-    RecordWriter data(path_of(kPublicStateFiles, kDataSuffix));
+    RecordWriter data = create_file(kPublicStateFiles, kDataSuffix);
     data.write_string(encode_record(kChannelConfigKey, config));
     RecordCounts counts{{"", 1}};
     for (const auto& [name, scope] : find_scopes(false)) counts.emplace_back(name, write_scope(scope, data));
@@ -80,7 +82,7 @@ class SnapshotExport {
   Result<void> write_private_hashes() {
     const auto scopes = find_scopes(true);
     if (scopes.empty()) return status();
-    RecordWriter data(path_of(kPrivateHashFiles, kDataSuffix));
+    RecordWriter data = create_file(kPrivateHashFiles, kDataSuffix);
     RecordCounts counts;
     for (const auto& [name, scope] : scopes) counts.emplace_back(name, write_scope(scope, data));
     return finish_pair(kPrivateHashFiles, data, counts.size(), counts);
@@ -121,7 +123,7 @@ class SnapshotExport {
                            const RecordCounts& namespaces = {}) {
     TRY(status());
     metadata_.file_hashes[pair + kDataSuffix] = TRY(data.finish());
-    RecordWriter summary(path_of(pair, kMetadataSuffix));
+    RecordWriter summary = create_file(pair, kMetadataSuffix);
     summary.write_number(count);
     for (const auto& [name, records] : namespaces) {
       summary.write_string(name);
@@ -136,12 +138,15 @@ class SnapshotExport {
     return reader_.status();
   }
 
-  std::string path_of(const std::string& pair, const char* suffix) const { return directory_ + "/" + pair + suffix; }
+  RecordWriter create_file(const std::string& pair, const char* suffix) const {
+    return RecordWriter(directory_ + "/" + pair + suffix, keys_ ? &keys_->ring.front() : nullptr);
+  }
 
   const LedgerView& view_;
   RowReader reader_;
   const std::string directory_;
   const std::stop_token stop_;
+  std::optional<encryption::NodeKeys> keys_;
   SnapshotMetadata metadata_;
 };
 

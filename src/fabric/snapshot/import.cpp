@@ -7,6 +7,7 @@
 #include "fabric/snapshot/collection_history.hpp"
 #include "fabric/snapshot/record_files.hpp"
 #include "fabric/wire/envelopes.hpp"
+#include "keys/encryption/file_stream.hpp"
 #include "os/disk_usage.hpp"
 #include "os/files.hpp"
 
@@ -23,6 +24,12 @@ Result<void> check_running(const std::stop_token& stop) {
 
 Result<void> check_file_hash(const std::string& path, const std::string& expected, const std::stop_token& stop,
                              ProgressStage& stage) {
+  // A snapshot comes from another organisation, so an encryption.ini next to it must never choose a key service.
+  if (encryption::header_of_file(path).value_or(std::nullopt))
+    return fail(Code::bad_request,
+                "{} is encrypted; at the node that wrote the snapshot, make a plain copy of its directory with `hanse "
+                "encryption decrypt`",
+                path);
   std::ifstream file(path, std::ios::binary);
   StreamingSha256 hash;
   for (std::string buffer(1U << 20, 0); file;) {

@@ -15,7 +15,7 @@ namespace hanse::fabric {
 Result<SnapshotMetadata> read_snapshot_metadata(const std::string& directory);
 
 // Checks the hash of every file, and then fills the empty `store`. After an error, the store must be discarded.
-// Errors: io, corrupt, those of ChannelConfig::from(), timeout (`stop` was requested).
+// Errors: io, corrupt, bad_request (it is encrypted), those of ChannelConfig::from(), timeout (`stop` was requested).
 Result<void> import_snapshot(const std::string& directory, const SnapshotMetadata& metadata,
                              const std::shared_ptr<kv::KvStore>& store, const std::stop_token& stop,
                              const OnProgress& on_progress = {});

@@ -8,6 +8,10 @@
 
 #include <cerrno>
 #include <cstring>
+#include <fstream>
+
+#include "os/directories.hpp"
+#include "os/files.hpp"
 
 namespace hanse::encryption {
 namespace {
@@ -41,6 +45,28 @@ Result<std::optional<Header>> header_of_file(const std::string& path) {
   const auto header = got ? decode_header(std::span(first).first(*got)) : pass(got);
   if (!header) return std::unexpected(about_file(path, header.error()));
   return *header;
+}
+
+Result<void> encrypt_in_place(const std::string& path, const Key& key) {
+  const std::string partial = path + ".encrypting";
+  std::ifstream input(path, std::ios::binary);
+  std::ofstream output(partial, std::ios::binary);
+  Encryptor encryptor(key, Layout::chunks);
+  for (std::string buffer(1U << 20, 0); input && output;) {
+    input.read(buffer.data(), std::ssize(buffer));
+    Bytes stored;
+    encryptor.add(as_bytes(std::string_view(buffer.data(), static_cast<std::size_t>(input.gcount()))), stored);
+    if (input.eof()) encryptor.finish(stored);
+    output << as_text(stored);
+  }
+  output.close();
+  if (!input.eof() || !output) {
+    const int reason = errno;
+    ::unlink(partial.c_str());
+    return fail(Code::io, "cannot encrypt {}: {}", path, std::generic_category().message(reason));
+  }
+  TRY(sync_path(partial));
+  return publish_path(partial, path);
 }
 
 Result<std::unique_ptr<DecryptedFile>> DecryptedFile::open(const std::string& path) {

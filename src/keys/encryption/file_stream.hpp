@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// Reads encrypted files of any size from disk.
+// Reads and encrypts files of any size on disk.
 #pragma once
 
 #include <istream>
@@ -11,6 +11,9 @@ namespace hanse::encryption {
 
 // Returns the header, or nothing if the file is not encrypted. Errors name the file: io, corrupt, newer_data.
 Result<std::optional<Header>> header_of_file(const std::string& path);
+
+// Atomically replaces a plain file with its encryption in the chunk layout. Errors name the file: io.
+Result<void> encrypt_in_place(const std::string& path, const Key& key);
 
 // Streams the plaintext of a file in the chunk layout, using the keys that apply to its path.
 class DecryptedFile final : private std::streambuf {

@@ -77,6 +77,36 @@ Result<KeyRing> unwrap_keys(const WrappedKeys& keys) {
   return ring;
 }
 
+bool is_process_directory(const fs::path& directory) {
+  std::error_code ignored;
+  return fs::exists(directory / "config.ini", ignored);
+}
+
+// A dangling symlink counts as present. Otherwise the node would write unencrypted data.
+bool has_keys_file(const fs::path& directory) {
+  std::error_code ignored;
+  return fs::exists(fs::symlink_status(directory / kKeysFileName, ignored));
+}
+
+bool is_inside_site(const fs::path& process) {
+  const fs::path parent = process.parent_path();
+  return is_process_directory(parent.filename() == "removed" ? parent.parent_path() : parent);
+}
+
+// Returns the path above which the keys of `path` are searched for. MSP directories and snapshots are nested too deeply
+// to start at `path`, and the search would never leave a service's directory.
+fs::path start_of_search(const fs::path& path) {
+  for (fs::path at = path; at.has_relative_path() && !is_process_directory(at); at = at.parent_path()) {
+    const fs::path name = at.filename();
+    fs::path parent = at.parent_path();
+    if (name == "fabric-keys" && is_process_directory(parent)) return at;
+    if (name == "snapshots" && parent.filename() == "fabric" && is_process_directory(parent.parent_path())) return at;
+    if (name == "audit" && is_process_directory(parent) && !has_keys_file(parent) && is_inside_site(parent))
+      return parent;
+  }
+  return path;
+}
+
 }  // namespace
 
 std::string to_text(const WrappedKeys& keys) {
@@ -150,19 +180,14 @@ Error NodeKeys::explain(std::string_view path, const Error& error) const {
   return told;
 }
 
-// A dangling symlink counts as present. Otherwise the node would write unencrypted data.
 std::optional<std::string> keys_file_of(const std::string& path) {
   std::error_code ignored;
   fs::path folder = fs::absolute(path, ignored).lexically_normal();
-  if (!folder.has_filename()) folder = folder.parent_path();
-  // MSP directories are nested more deeply, so the search for their keys starts at the directory that holds them all.
-  for (fs::path above = folder; above.has_relative_path() && !fs::exists(above / "config.ini", ignored);
-       above = above.parent_path())
-    if (above.filename() == "fabric-keys" && fs::exists(above.parent_path() / "config.ini", ignored)) folder = above;
+  folder = start_of_search(folder.has_filename() ? folder : folder.parent_path());
   for (int above = 0; above < kFoldersAboveMax; ++above) {
     folder = folder.parent_path();
-    if (fs::exists(fs::symlink_status(folder / kKeysFileName, ignored))) return (folder / kKeysFileName).string();
-    if (fs::exists(folder / "config.ini", ignored)) break;
+    if (has_keys_file(folder)) return (folder / kKeysFileName).string();
+    if (is_process_directory(folder)) break;
   }
   return std::nullopt;
 }

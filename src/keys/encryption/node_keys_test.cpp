@@ -8,6 +8,7 @@
 #include "keys/device/pkcs11_test_token.hpp"
 #include "keys/device/pkcs11_token.hpp"
 #include "keys/encryption/encrypted_pem.hpp"
+#include "keys/encryption/file_stream.hpp"
 #include "keys/encryption/vault_transit.hpp"
 #include "keys/key_file.hpp"
 #include "os/files.hpp"
@@ -85,6 +86,30 @@ TEST_F(AnEncryptedNode, StoresPrivateKeysEncryptedAndReadsThemByTheirPaths) {
   EXPECT_TRUE(load_key_file(path).error().text.contains("belongs to another node"));
   std::filesystem::remove(keys_file);
   EXPECT_TRUE(load_key_file(path).error().text.contains("encryption.ini is missing"));
+}
+
+TEST_F(AnEncryptedNode, CoversItsSnapshotsAndTheAuditLogsOfTheServicesInItsDirectory) {
+  const std::string keys_file = put_keys({Key::generate(Cipher::aes)});
+  put("encryption.ini", "an operator's copy");
+  for (const std::string process : {"node", "node/rpc0", "node/removed/rpc1", "plain", "plain/rpc0", "rpc2"})
+    put(process + "/config.ini", "");
+  for (const char* covered : {"node/fabric/snapshots/completed/trade/7/public_state.data", "node/rpc0/audit",
+                              "node/rpc0/audit/1.jsonl", "node/removed/rpc1/audit/1.jsonl"})
+    EXPECT_EQ(keys_file_of(folder.path() / covered), keys_file) << covered;
+  for (const char* other : {"node/rpc0/site/tls.key", "plain/audit", "plain/rpc0/audit", "rpc2/audit",
+                            "plain/fabric/snapshots/temp/trade/7"})
+    EXPECT_EQ(keys_file_of(folder.path() / other), std::nullopt) << other;
+}
+
+TEST_F(AnEncryptedNode, EncryptsAFileOfAnySizeInPlace) {
+  const Key key = Key::generate(Cipher::aes);
+  for (const std::size_t size : {0UZ, 1UZ, kChunkSize, 1UZ << 20, (1UZ << 20) + 1}) {
+    const std::string plain(size, 'x'), path = put("node/file", plain);
+    ASSERT_TRUE(encrypt_in_place(path, key)) << size;
+    EXPECT_EQ(as_text(decrypt({key}, as_bytes(read_small_file(path).value())).value()), plain) << size;
+  }
+  EXPECT_FALSE(encrypt_in_place(folder.path() / "node/absent", key));
+  EXPECT_FALSE(std::filesystem::exists(folder.path() / "node/absent"));
 }
 
 TEST(KeyService, OfATokenUnwrapsOnlyUnderItsOwnKey) {

@@ -134,6 +134,39 @@ std::vector<EncryptedPart> parts_of_keys(const NodeConfig& config, const NodeKey
   return parts;
 }
 
+std::set<std::string> snapshots_of(const NodeConfig& config) {
+  std::set<std::string> snapshots;
+  for (const std::string& channel : entries_of(ChannelFiles{config.folder}.snapshots_folder() + "/completed"))
+    snapshots.merge(entries_of(channel));
+  return snapshots;
+}
+
+// A snapshot's JSON files contain only the channel's name, a block number and hashes.
+Result<std::vector<std::string>> plain_files_of(const std::string& snapshot) {
+  std::vector<std::string> plain;
+  for (const std::string& path : entries_of(snapshot))
+    if ((path.ends_with(".data") || path.ends_with(".metadata")) && !TRY(encryption::header_of_file(path)))
+      plain.push_back(path);
+  return plain;
+}
+
+// Nothing writes to a snapshot again, so it keeps its key after a rotation.
+EncryptedPart part_of_snapshot(const std::string& snapshot) {
+  const auto plain = plain_files_of(snapshot);
+  if (!plain) return {snapshot, State::failing, plain.error().text};
+  if (!plain->empty()) return {snapshot, State::plain, "run `hanse encryption rotate`"};
+  return {snapshot};
+}
+
+Result<void> encrypt_snapshots(const NodeConfig& config) {
+  const auto keys = TRY(encryption::load_node_keys(keys_file_in(config.folder)));
+  for (const std::string& snapshot : snapshots_of(config)) {
+    const auto plain = TRY(plain_files_of(snapshot));
+    for (const std::string& path : plain) TRY(encryption::encrypt_in_place(path, keys.ring.front()));
+  }
+  return {};
+}
+
 Result<void> write_keys(const NodeConfig& config, const encryption::KeyService& service,
                         const encryption::KeyRing& ring) {
   std::error_code ignored;
@@ -178,6 +211,7 @@ std::string_view name_of(State state) {
 std::vector<EncryptedPart> encrypted_parts(const NodeConfig& config, const NodeKeys& keys) {
   std::vector<EncryptedPart> parts = parts_of_keys(config, keys);
   for (const StoreFolder& store : stores_of(config)) parts.push_back(part_of_store(store));
+  for (const std::string& snapshot : snapshots_of(config)) parts.push_back(part_of_snapshot(snapshot));
   const std::string database = console_database_in(config), encrypted = database + ".enc";
   if (entry_exists(database)) parts.push_back({database, State::plain});
   if (entry_exists(encrypted)) {
@@ -195,8 +229,7 @@ std::vector<EncryptedPart> encrypted_parts(const NodeConfig& config, const NodeK
            "this former standby has the node's keys; save its audit log and fabric* directories, then delete it"});
   if (config.storage == StorageEngine::tikv) parts.push_back({"TiKV", State::left_out, kInTikv});
   if (const std::string file = ChannelFiles{config.folder}.settings_file(); entry_exists(file))
-    parts.push_back(
-        {file, State::left_out, "chaincode packages, snapshots and keys outside fabric-keys/ are not encrypted"});
+    parts.push_back({file, State::left_out, "chaincode packages and keys outside fabric-keys/ are not encrypted"});
   return parts;
 }
 
@@ -270,7 +303,7 @@ Result<void> encrypt_stores(const NodeConfig& config, bool is_running, const OnP
       done = kv::reencrypt_store(store.path, on_store_progress);
     if (!done && !(is_running && done.error().code == Code::in_use)) return done;
   }
-  return {};
+  return encrypt_snapshots(config);
 }
 
 Result<void> copy_keys_file(const std::string& keys_file, const std::string& to_folder) {
