@@ -110,12 +110,19 @@ export class Corrections {
 
 const brief = value => { const text = JSON.stringify(value) ?? 'nothing'; return text.length > 90 ? `${text.slice(0, 90)}…` : text; };
 
+// An export chunk is a Tars struct in Base64. As a JSON object may gain members, it may gain fields after the recorded ones.
+function withoutNewFields(recorded, answer) {
+  const kLastRecordedTag = 5, [was, is] = [recorded, answer].map(text => Buffer.from(text, 'base64'));
+  return is[was.length] >> 4 > kLastRecordedTag ? is.subarray(0, was.length).toString('base64') : answer;
+}
+
 // lines: [question, recorded answer]. → a text for each method and field that differ, as corrections.txt would name them.
 export function compare(lines, answers, corrections) {
   const found = new Map();
   lines.forEach(([question, recorded], i) => {
     const name = nameOf(question), subject = question.slice(0, { hanse: 3, dev: 2 }[question[0]] ?? 1).join(' ');
-    for (const { field, was, is } of differences(recorded, answers[i])) {
+    const isChunk = question[0].endsWith('readExport') && typeof recorded === 'string' && typeof answers[i] === 'string';
+    for (const { field, was, is } of differences(recorded, isChunk ? withoutNewFields(recorded, answers[i]) : answers[i])) {
       if (corrections.cover(name, field)) continue;
       const kind = `${subject} * | ${field}`;
       if (!found.has(kind)) found.set(kind, { count: 0, first: `${name}: ${brief(was)} became ${brief(is)}` });
