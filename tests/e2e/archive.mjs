@@ -93,7 +93,10 @@ async function checkLightClient(chain, genesis) {
   const port = await freePorts(24_000, 1), light = spawn(hanse, ['light', 'run', '--genesis', genesis, '--from', chain.web3(1), '--port', String(port)], { stdio: 'ignore' });
   try {
     await until('the light client answers', 20_000, () => rpc(`http://127.0.0.1:${port}`, 'eth_blockNumber'));
-    same(await rpc(`http://127.0.0.1:${port}`, 'eth_getTransactionReceipt', `0x${'ab'.repeat(32)}`), null);
+    // Its upstream joined by snapshot. A node that has only archived its blocks still knows every hash.
+    const askForUnknown = url => rpc(url, 'eth_getTransactionReceipt', `0x${'ab'.repeat(32)}`).catch(error => error.message);
+    assert(/cannot tell whether the hash exists/.test(await askForUnknown(`http://127.0.0.1:${port}`)), 'the light client denies a transaction');
+    same(await askForUnknown(chain.web3(0)), null);
   } finally { light.kill(); }
 }
 

@@ -27,7 +27,7 @@ Result<BlockNumber> prove_transaction(const ledger::LedgerView& view, const Hash
                                       proof::TransactionClaim& claim) {
   const auto place = TRY(view.place_of(hash));
   const Error unknown{Code::not_found, std::string(proof::kUnknownTransaction.wording), Cause::unknown_hash};
-  if (!place) return unknown_hash(view, unknown);
+  if (!place) return std::unexpected(unknown);
   const BlockNumber number = place->number;
   const auto header = TRY(view.header(number));
   if (const auto extra = tars::decode<HeaderExtra>(header.header.extra_data); !extra || !extra->transactions_trie)
@@ -36,7 +36,7 @@ Result<BlockNumber> prove_transaction(const ledger::LedgerView& view, const Hash
   const auto receipts = TRY(view.receipts(number));
   claim.index = place->index;
   if (claim.index < transactions.size() && transactions[claim.index].hash != hash)  // the lookup uses a hash prefix
-    return unknown_hash(view, unknown);
+    return std::unexpected(unknown);
   TRY(ledger::prove_transaction(view.config().suite, transactions, receipts, claim));
   if (number < view.genesis_number()) TRY(check_verifiable(view, header.header, claim));
   return number;
@@ -83,8 +83,14 @@ Result<proof::Proof> Prover::prove(const ViewPtr& view, port::GetProof request) 
 }
 
 void NodeService::handle(port::GetProof request, port::ReplyTo<port::GetProof> reply) {
-  host_.client_jobs().post([view = host_.view(), prover = prover_, request = std::move(request),
-                            reply = std::move(reply)]() mutable { reply(prover->prove(view, std::move(request))); });
+  const bool is_pooled = host_.bodies().find_by_hash(request.transaction) != nullptr;
+  host_.client_jobs().post([is_pooled, view = host_.view(), prover = prover_, request = std::move(request),
+                            reply = std::move(reply)]() mutable {
+    auto proved = prover->prove(view, std::move(request));
+    if (!proved && proved.error().cause == Cause::unknown_hash && !is_pooled)
+      proved = unknown_hash(*view, proved.error());
+    reply(std::move(proved));
+  });
 }
 
 }  // namespace hanse::node

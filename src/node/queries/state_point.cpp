@@ -20,9 +20,7 @@ void put_last_block(executor::BlockContext& context, TimeMs time_ms, std::int64_
 bool knows_old_hashes(const ledger::LedgerView& view) {
   if (view.first_whole() <= 1) return true;
   const auto hashes = view.run_hashes(1);
-  if (!hashes) return false;
-  if (!hashes->empty()) return view.place_of(hashes->front()).value_or(std::nullopt).has_value();
-  return view.genesis_number() > 0 || view.certificate(1).has_value();
+  return hashes && (!hashes->empty() || view.genesis_number() > 0 || view.certificate(1));
 }
 
 }  // namespace
