@@ -176,3 +176,10 @@ test('nothing is sent if the note cannot be saved, or if a note is damaged', asy
   }
   assert.equal(node.counter, 0n);
 });
+
+test('a stale node gives no balance and no audit, although it tells its block number', async () => {
+  const node = new MockNode(), call = node.call.bind(node);
+  node.call = (signature, values, block) => (block === 'latest' ? Promise.reject(new Error('not current')) : call(signature, values));
+  await assert.rejects(node.wallet().balance(), /not current/);
+  await assert.rejects(client.TokenState.latest(node), /not current/);
+});

@@ -140,7 +140,8 @@ class Model {
     await this.admin.send(`${verb}(uint256)`, [held.id]);
     const side = verb === 'release' ? 'to' : 'from', owner = held[side], key = held.keys[side];
     const isLost = !owner.keys.includes(key), isOld = key !== owner.keys[0];
-    const funds = { total: owner.hidden + (isLost ? 0n : held.amount), spendable: owner.hidden + (isOld ? 0n : held.amount), unreadable: Number(isLost) };
+    const readable = owner.hidden + (isLost ? 0n : held.amount);
+    const funds = { total: isLost ? undefined : readable, readable, spendable: owner.hidden + (isOld ? 0n : held.amount), unreadable: Number(isLost) };
     assert.deepEqual(await owner.wallet.funds(), funds);
     owner.hidden += held.amount;
     this.holds = this.holds.filter(other => other !== held);
@@ -190,8 +191,8 @@ class Model {
     await this.hold(from, to);
     this.auditorKeys.length = 0;
     await this.appointAuditor();
-    const audit = await this.auditor.audit(await client.TokenState.latest(this.admin));
-    assert.deepEqual([audit.isComplete, audit.total], [false, 0n]);
+    const audit = await this.auditor.partialAudit(await client.TokenState.latest(this.admin));
+    assert.deepEqual([audit.total, audit.readable], [undefined, 0n]);
     for (const holder of this.holders) await holder.wallet.withdraw(0n);
     await this.check();
   }
@@ -272,7 +273,7 @@ class Model {
   }
 
   async check() {
-    const state = await client.TokenState.latest(this.admin), audit = await this.auditor.audit(state);
+    const state = await client.TokenState.latest(this.admin), audit = await this.auditor.partialAudit(state);
     const amountsOf = (holds, isReadable = () => true) => new Map(holds.map(held => [held.id, isReadable(held) ? held.amount : undefined]));
     for (const [i, { address, keys, wallet, hidden, open }] of this.holders.entries()) {
       assert.equal(await wallet.balance(state), hidden);
@@ -283,8 +284,9 @@ class Model {
     }
     const isAudited = held => this.auditorKeys.includes(held.keys.auditor);
     assert.deepEqual(amountsOf(audit.holds), amountsOf(this.holds, isAudited));
-    assert.equal(audit.isComplete, this.holds.every(isAudited));
-    assert.equal(audit.total + client.sum(this.holds.filter(held => !isAudited(held)).map(held => held.amount)), audit.pool);
+    if (this.holds.every(isAudited)) assert.equal((await this.auditor.audit(state)).total, audit.pool);
+    else await assert.rejects(this.auditor.audit(state), { code: 'wrong_key' });
+    assert.equal(audit.readable + client.sum(this.holds.filter(held => !isAudited(held)).map(held => held.amount)), audit.pool);
   }
 }
 

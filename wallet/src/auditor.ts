@@ -10,16 +10,25 @@ import { TokenState } from './token.ts';
 import type { Bucket, Connection, Decrypted, EncryptedPayment, Hold, MaybeDecrypted } from './token.ts';
 
 export interface Audit {
-  /**
-   * `isLagging` means that the account still has buckets or outgoing holds that only an earlier auditor can read.
-   * `unreadable` counts those for which a key is missing, and which `balance` therefore omits.
-   */
-  accounts: { address: Hex; balance: bigint; isLagging: boolean; unreadable: number }[];
-  holds: MaybeDecrypted<Hold>[];
-  /** False if anything was unreadable. */
-  isComplete: boolean;
-  /** The sum of the readable balances and holds. In a complete audit it must equal `pool`, the token's own balance. */
+  /** `isLagging` means that the account still has buckets or outgoing holds that only an earlier auditor can read. */
+  accounts: { address: Hex; balance: bigint; isLagging: boolean }[];
+  holds: Decrypted<Hold>[];
+  /** The sum of all balances and holds. It must equal `pool`, the token's own balance. */
   total: bigint;
+  pool: bigint;
+}
+
+export interface PartialAudit {
+  /**
+   * `unreadable` counts the buckets and outgoing holds for which a key is missing. `readable` is the sum of the other
+   * buckets, and `balance` is undefined unless those are all of them.
+   */
+  accounts: { address: Hex; balance?: bigint; readable: bigint; isLagging: boolean; unreadable: number }[];
+  holds: MaybeDecrypted<Hold>[];
+  /** The sum of the readable balances and holds. */
+  readable: bigint;
+  /** Undefined if anything is unreadable. */
+  total?: bigint;
   pool: bigint;
 }
 
@@ -65,25 +74,39 @@ export class Auditor {
     return { ...item, amount: decryptWithAny(this.#keys, 'auditor', creditOf(item.ciphertext))?.amount };
   }
 
-  /** Decrypts every balance and active hold that the keys can read. */
+  /** Decrypts every balance and active hold. Throws `wrong_key` if the key of any of their epochs is missing. */
   async audit(state: TokenState): Promise<Audit> {
+    const { accounts, holds, total, pool } = await this.partialAudit(state);
+    ensure(total !== undefined, 'wrong_key', "an auditor's key is missing; `partialAudit` returns what can be read");
+    return {
+      accounts: accounts.map(({ address, readable, isLagging }) => ({ address, balance: readable, isLagging })),
+      holds: holds.map(hold => ({ ...hold, amount: hold.amount! })),
+      total,
+      pool,
+    };
+  }
+
+  /** Like `audit`, but reports what the keys cannot read instead of throwing. */
+  async partialAudit(state: TokenState): Promise<PartialAudit> {
     const epoch = await state.auditorEpoch();
     const holds = (await state.activeHolds()).map(hold => this.tryDecrypt(hold));
-    const accounts: Audit['accounts'] = [];
+    const accounts: PartialAudit['accounts'] = [];
     for (const address of await state.registeredAccounts()) {
       const buckets = await state.buckets(address);
       const readable = await this.#readable(state, buckets);
       const outgoing = holds.filter(hold => hold.from === address);
+      const amount = await this.#total(state, readable);
       accounts.push({
         address,
-        balance: await this.#total(state, readable),
+        balance: readable.length === buckets.length ? amount : undefined,
+        readable: amount,
         isLagging: [...buckets, ...outgoing].some(funds => funds.epoch !== epoch),
         unreadable: buckets.length - readable.length + outgoing.filter(hold => hold.amount === undefined).length,
       });
     }
-    const total = sum(accounts.map(account => account.balance)) + sum(holds.map(hold => hold.amount ?? 0n));
-    const isComplete = accounts.every(account => account.unreadable === 0);
-    return { accounts, holds, isComplete, total, pool: await state.publicBalance(this.#connection.token) };
+    const readable = sum(accounts.map(account => account.readable)) + sum(holds.map(hold => hold.amount ?? 0n));
+    const total = accounts.every(account => account.unreadable === 0) ? readable : undefined;
+    return { accounts, holds, readable, total, pool: await state.publicBalance(this.#connection.token) };
   }
 
   /**
@@ -109,7 +132,7 @@ export class Auditor {
 
   /**
    * Encrypts an account's closed buckets for the current key of `to`, which can be the same account. Call `recover` once
-   * for each item. It leaves out the buckets that the keys cannot read, which `audit` counts.
+   * for each item. It leaves out the buckets that the keys cannot read, which `partialAudit` counts.
    */
   async proveRecovery(account: Hex, to: Hex, reason: string): Promise<Recovery[]> {
     const state = await TokenState.latest(this.#connection);

@@ -117,7 +117,9 @@ export class TokenState {
     this.block = block;
   }
 
+  /** Throws if the node is stale: it would still tell its block number, but rejects a call at `latest`. */
   static async latest(connection: Connection): Promise<TokenState> {
+    await connection.call('auditorEpoch() returns (uint32)', [], 'latest');
     return new TokenState(connection, (await connection.request('eth_blockNumber', [])) as Hex);
   }
 

@@ -36,10 +36,12 @@ export interface HoldTerms {
 }
 
 export interface Funds {
+  /** Undefined if any bucket is unreadable. */
+  total?: bigint;
   /** The sum of all readable buckets, and the part of it that is encrypted for the current key. */
-  total: bigint;
+  readable: bigint;
   spendable: bigint;
-  /** The number of buckets that none of the wallet's keys can read. Unless it is 0, `total` is incomplete. */
+  /** The number of buckets that none of the wallet's keys can read. */
   unreadable: number;
 }
 
@@ -110,9 +112,9 @@ export class Wallet {
 
   /** Returns the encrypted balance, without outgoing holds. Throws `not_registered`, or `wrong_key` unless it can read all. */
   async balance(state?: TokenState): Promise<bigint> {
-    const { total, unreadable } = await this.funds(state);
+    const { total } = await this.funds(state);
     ensure(
-      unreadable === 0,
+      total !== undefined,
       'wrong_key',
       'part of the balance is encrypted for an earlier key; `funds` returns the rest',
     );
@@ -123,8 +125,10 @@ export class Wallet {
   async funds(state?: TokenState): Promise<Funds> {
     const buckets = await this.#buckets(state ?? (await TokenState.latest(this.#connection)));
     const readable = buckets.flatMap(({ data, credits }) => decryptWithAny(this.#keys, 'owner', data, credits) ?? []);
+    const amount = sum(readable.map(one => one.amount));
     return {
-      total: sum(readable.map(one => one.amount)),
+      total: readable.length === buckets.length ? amount : undefined,
+      readable: amount,
       spendable: sum(readable.filter(one => one.key === this.#key).map(one => one.amount)),
       unreadable: buckets.length - readable.length,
     };

@@ -26,7 +26,7 @@ export async function readView(market: Market, viewer: Viewer): Promise<View> {
   const atBlock = { blockTag: state.block };
   const banks = Object.values(market.banks);
   const own = viewer === 'north' || viewer === 'south' ? market.banks[viewer].wallet : undefined;
-  const audit = viewer === 'supervisor' ? await supervisor.audit(state) : undefined;
+  const audit = viewer === 'supervisor' ? await supervisor.partialAudit(state) : undefined;
   const nameOf = (address: string): string => banks.find(bank => bank.wallet.account === address)?.name ?? address;
 
   function centsOf(item: EncryptedPayment): bigint | undefined {
@@ -34,13 +34,9 @@ export async function readView(market: Market, viewer: Viewer): Promise<View> {
     return own && [item.from, item.to].includes(own.account) ? own.tryDecrypt(item).amount : undefined;
   }
 
-  // An audit sums only what its keys can read, so a missing key would make a balance look too small.
-  const total = audit?.isComplete ? audit.total : undefined;
-  const audited = audit?.accounts.filter(account => account.unreadable === 0);
-
-  const view: View = { banks: [], offers: [], payments: [], pending: [], total, pool: await state.publicBalance(market.connection.token) };
+  const view: View = { banks: [], offers: [], payments: [], pending: [], total: audit?.total, pool: await state.publicBalance(market.connection.token) };
   for (const { name, wallet } of banks) {
-    const cents = wallet === own ? await own.balance(state) : audited?.find(one => one.address === wallet.account)?.balance;
+    const cents = wallet === own ? await own.balance(state) : audit?.accounts.find(one => one.address === wallet.account)?.balance;
     view.banks.push({ name, cents, bonds: await bond.balanceOf(wallet.account, atBlock) });
   }
   for (const hold of await state.activeHolds()) {

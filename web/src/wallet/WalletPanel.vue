@@ -101,7 +101,9 @@ function submit(): Promise<SentTransaction> {
     <dl class="figures">
       <div class="panel">
         <dt>{{ t('Confidential balance', '保密余额') }}</dt>
-        <dd>{{ balances.value.hidden === undefined ? '–' : formatAmount(balances.value.hidden.total, token) }}</dd>
+        <dd>
+          {{ balances.value.hidden?.total === undefined ? '–' : formatAmount(balances.value.hidden.total, token) }}
+        </dd>
       </div>
       <div class="panel">
         <dt>{{ t('Public balance', '公开余额') }}</dt>
@@ -116,7 +118,7 @@ function submit(): Promise<SentTransaction> {
         )
       }}
     </p>
-    <div v-if="balances.value.hidden && balances.value.hidden.spendable < balances.value.hidden.total">
+    <div v-if="balances.value.hidden && balances.value.hidden.spendable < balances.value.hidden.readable">
       <NButton :disabled="!canSend" @click="moveOldFunds">
         {{ t('Move old funds to the current key', '将旧资金转至当前密钥') }}
       </NButton>
