@@ -216,7 +216,7 @@ groups:
         for: 5m
         labels: {severity: warning}
         annotations:
-          summary: "{{ $labels.instance }}: export {{ $labels.export }} cannot read its source or write to its sink"
+          summary: "{{ $labels.instance }}: export {{ $labels.export }} has a failing or stale source, or cannot write to its sink"
           runbook: "docs/operate/runbooks/export.md#export-lag"
       # Exporters have their own scrape job, so that a stopped exporter is not reported as a stopped node.
       - alert: HanseExportStopped

@@ -13,7 +13,6 @@ namespace hanse::cli {
 namespace {
 
 constexpr std::chrono::seconds kBoundedExportRetryTime{60};
-constexpr std::uint32_t kVerifySampleSize = 100;
 
 struct ExportArguments {
   std::string config;
@@ -21,7 +20,7 @@ struct ExportArguments {
   std::string to_block;
   std::optional<std::uint32_t> retry_seconds;
   exporter::VerifyOptions verify;
-  bool verifies_all = false;
+  bool verifies_all = false;  // It is the default, and has no effect.
 };
 
 exporter::RunOptions export_run_options(const ExportArguments& arguments) {
@@ -43,15 +42,20 @@ Result<Answer> export_run(const exporter::ExportConfig& config, const ExportArgu
   ExportProgress progress(log, options.last_block);
   exporter::DaemonCallbacks callbacks;
   callbacks.on_progress = [&](const exporter::ExportStatus& status) { progress.show(status); };
+  const auto to_answer = [&](const exporter::ExportStatus& status) {
+    Answer answer = export_status_answer(status);
+    if (arguments.to_block.empty()) answer.verdict.reset();  // A service that is stopped has checked nothing.
+    return answer;
+  };
   callbacks.on_stop_timeout = [&](const exporter::ExportStatus& status) {
     progress.clear();
-    const Answer answer = export_status_answer(status);
+    const Answer answer = apply_verdict(to_answer(status));
     print_output(format == Format::json ? answer.json : answer.text);
     std::_Exit(answer.exit_code);
   };
   const auto status = exporter::run_daemon(config, options, callbacks);
   progress.clear();
-  return render_with(export_status_answer, status);
+  return render_with(to_answer, status);
 }
 
 Result<Answer> export_status(const exporter::ExportConfig& config, const ExportArguments&, Format) {
@@ -59,10 +63,7 @@ Result<Answer> export_status(const exporter::ExportConfig& config, const ExportA
 }
 
 Result<Answer> export_verify(const exporter::ExportConfig& config, const ExportArguments& arguments, Format) {
-  exporter::VerifyOptions options = arguments.verify;
-  if (!arguments.verifies_all && !options.first_block && !options.last_block && !options.sample_size)
-    options.sample_size = kVerifySampleSize;
-  return render_with(export_verify_answer, exporter::verify_export(config, options));
+  return render_with(export_verify_answer, exporter::verify_export(config, arguments.verify));
 }
 
 Action with_export_config(const std::shared_ptr<ExportArguments>& arguments, decltype(&export_run) action) {
@@ -121,15 +122,15 @@ void add_export_run(Commands& commands, Command& noun) {
 
 void add_export_status(Commands& commands, Command& noun) {
   const auto arguments = std::make_shared<ExportArguments>();
-  Command& status = commands.add(noun, "status", "show how far an export lags behind the chain", "hanse export status",
-                                 with_export_config(arguments, export_status));
+  Command& status = commands.add(noun, "status", "check that an export is up to date, and show its lag",
+                                 "hanse export status", with_export_config(arguments, export_status));
   add_export_config_options(status, *arguments);
 }
 
 void add_export_verify(Commands& commands, Command& noun) {
   const auto arguments = std::make_shared<ExportArguments>();
   Command& verify = commands.add(
-      noun, "verify", "compare exported rows with the chain; exit with status 1 if they differ",
+      noun, "verify", "compare exported rows with the chain; exit with status 1 if any differ or are left unchecked",
       "hanse export verify --from-block 1000 --to-block 1999", with_export_config(arguments, export_verify));
   add_export_config_options(verify, *arguments);
   exporter::VerifyOptions& options = arguments->verify;
@@ -137,10 +138,9 @@ void add_export_verify(Commands& commands, Command& noun) {
   verify.add_option("--from-block", options.first_block, "first block to check")->check(blocks);
   verify.add_option("--to-block", options.last_block, "last block to check")->check(blocks);
   verify
-      .add_option("--sample", options.sample_size,
-                  "check this many random blocks (default: 100, or every block if a range is given)")
+      .add_option("--sample", options.sample_size, "check only this many random blocks; the result is then incomplete")
       ->check(Range(1u, 100'000u));
-  verify.add_flag("--all", arguments->verifies_all, "check every block, and the tables that mirror current state")
+  verify.add_flag("--all", arguments->verifies_all, "check everything, which is the default")
       ->excludes("--from-block")
       ->excludes("--to-block")
       ->excludes("--sample");

@@ -74,7 +74,7 @@ Answer export_status_answer(const exporter::ExportStatus& status) {
   if (!status.lag_blocks) add_line("lag", "unknown");
   else add_line("lag", fmt::format("{} {}, {:.1f} s", *status.lag_blocks, unit, status.lag_seconds.value_or(0)));
   if (!status.error.empty()) add_line("error", status.error);
-  return {text, exporter::to_json(status), status.error.empty() ? kDone : kFailed};
+  return {.text = text, .json = exporter::to_json(status), .verdict = exporter::verdict_of(status)};
 }
 
 Answer export_verify_answer(const exporter::VerifyReport& report) {
@@ -85,12 +85,11 @@ Answer export_verify_answer(const exporter::VerifyReport& report) {
                         row.columns.empty() ? "" : ": ", fmt::join(row.columns, ", "));
   if (differences.count > differences.examples.size())
     text += fmt::format("and {} more\n", differences.count - differences.examples.size());
-  for (const auto& [table, reason] : report.unchecked_tables)
-    text += fmt::format("not checked: {} ({})\n", table, printable(reason));
-  text += fmt::format("checked {} rows in {} block(s) between blocks {} and {}: {} difference{}", report.row_count,
-                      report.block_count, report.first_block, report.last_block, differences.count,
-                      differences.count == 1 ? "" : "s");
-  return {text, verify_report_json(report), differences.count == 0 ? kDone : kFailed};
+  if (report.block_count > 0)
+    text += fmt::format("checked {} rows in {} block(s) between blocks {} and {}: {} difference{}", report.row_count,
+                        report.block_count, report.first_block, report.last_block, differences.count,
+                        differences.count == 1 ? "" : "s");
+  return {.text = text, .json = verify_report_json(report), .verdict = report.verdict};
 }
 
 ExportProgress::ExportProgress(Log log, BlockNumber last_block)

@@ -52,10 +52,12 @@ function exporter({ chain, keyFile, web3Url }) {
     },
     async check() {
       const head = Number(await rpc(web3Url(0), 'eth_blockNumber'));
-      await until('the export catches up', 600_000, async () => running.status !== undefined || (await target.json('status')).exported_block >= head);
+      await until('the export catches up', 600_000, async () => running.status !== undefined || (await target.report('status')).exported_block >= head);
       assert.equal(running.status, undefined, `the exporter stopped: ${running.stderr}`);
       await running.stop();
-      await target.json('verify');
+      const { rows, differences } = await target.report('verify'); // It is incomplete once the node has pruned old state.
+      assert(rows > 0, 'no row was verified');
+      assert.deepEqual(differences, []);
     },
   };
 }

@@ -24,13 +24,16 @@ async function assertFails(command, message) {
 async function testDefaults(context, chain) {
   const target = new Export(context.makeDirectory('defaults'));
   const node = ['--rpc', chain.url];
-  assert.equal((await target.json('status', ...node)).exported_block, null);
+  const empty = await target.report('status', ...node);
+  assert.deepEqual([empty.exported_block, empty.verdict], [null, 'incomplete']);
+  assert.match((await target.report('verify', ...node)).unchecked[0], /hanse\.db is empty/);
   assert.ok(!existsSync(join(target.directory, 'hanse.db')));
   await target.json('run', '--to-block', '1', ...node);
-  const behind = await target.json('status', ...node);
-  assert.deepEqual([behind.exported_block, behind.lag_blocks], [1, 1]);
+  const behind = await target.report('status', ...node);
+  assert.deepEqual([behind.exported_block, behind.lag_blocks, behind.verdict], [1, 1, 'incomplete']);
   const current = await target.json('run', '--to-block', 'latest', '--rpc', chain.native, '--group', 'group0');
   assert.deepEqual([current.exported_block, current.lag_blocks, current.lag_seconds], [2, 0, 0]);
+  assert.equal((await target.json('status', ...node)).verdict, 'passed');
   assert.deepEqual(query(target, 'SELECT amount FROM token_transfers'), Array(3).fill(String(ethers.MaxUint256)));
 }
 
@@ -44,7 +47,8 @@ async function testInitAndVerify(context, chain, token) {
   await assertFails(init(accounts[1].address), /already exists/);
   assert.equal(readFileSync(target.config, 'utf8'), config);
   const { rows } = await target.catchUp();
-  assert.equal((await target.json('verify', '--all')).rows, rows);
+  for (const options of [[], ['--all']]) assert.equal((await target.json('verify', ...options)).rows, rows);
+  assert.deepEqual((await target.report('verify', '--sample', '1')).unchecked, ['2 of 3 blocks: not in the sample']);
 
   query(target, "UPDATE my_token_evt_transfer SET amount = '1' WHERE _log_index = 1");
   query(target, 'UPDATE logs SET log_index = 9 WHERE log_index = 2');

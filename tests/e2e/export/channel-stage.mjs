@@ -50,7 +50,12 @@ async function checkTables(exported, sink) {
   await exported.catchUp();
   assert.deepEqual(entriesOf(await probeRows(exported, 'private_state')), { price: '7' });
   assert.equal((await probeRows(exported, 'writes')).length, state.length + 3);
-  if (sink !== 'webhook') await exported.json('verify');
+  const { verdict, unchecked_tables: unchecked } = await exported.report('verify');
+  assert.equal(verdict, 'incomplete');
+  if (sink === 'webhook') return;
+  const hasChangeLog = ['kafka', 'parquet', 'csv'].includes(sink);
+  assert.deepEqual(unchecked.map(({ table }) => table), hasChangeLog ? ['private_state', 'world_state'] : ['private_state']);
+  await exported.json('verify', '--from-block', '0');
 }
 
 async function checkFollowing(exported, chain, network) {

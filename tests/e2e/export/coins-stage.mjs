@@ -132,8 +132,11 @@ async function checkPrunedState(context, chain, code) {
 
   assert.deepEqual((await late.rows('coin_gaps')).map(row => [row.block_number, row.reason]), [['1', 'state_pruned'], ['2', 'state_pruned']]);
   assert.deepEqual(await follower.rows('coin_gaps'), []);
-  for (const target of [late, follower])
-    assert.match((await target.json('verify', '--all')).unchecked_tables[0].reason, /^2 block\(s\) between 1 and 2/);
+  for (const target of [late, follower]) {
+    const { verdict, unchecked } = await target.report('verify');
+    assert.equal(verdict, 'incomplete');
+    assert.match(unchecked[0], /: 2 block\(s\) between 1 and 2/);
+  }
   const [complete, direct] = await reconcileBoth(follower, source);
   assert.equal(complete.status, 0, complete.stdout + complete.stderr);
   for (const { stdout } of [direct, ...await reconcileBoth(late, source)]) assert.match(stdout, /2 block\(s\) between 1 and 2 are unknown/);

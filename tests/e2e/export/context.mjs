@@ -76,6 +76,14 @@ export class Export {
     return JSON.parse(stdout);
   }
 
+  // Returns the JSON output of a command whose verdict may be any.
+  async report(...args) {
+    const { status, stdout, stderr } = await this.command(...args, '-o', 'json');
+    const report = JSON.parse(stdout || '{}');
+    assert(report.verdict && status === (report.verdict === 'passed' ? 0 : 1), `hanse export ${args.join(' ')} exited with ${status}: ${stdout}${stderr}`);
+    return report;
+  }
+
   catchUp() { return this.json('run', '--to-block', 'latest'); }
 }
 

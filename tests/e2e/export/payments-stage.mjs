@@ -158,7 +158,7 @@ async function checkPayments(context, cash, source) {
   const files = await context.newExport('sqlite', { source, sink: 'type = csv\npath = csv', mapping: tokenSection(cash, ...cash.auditors) });
   await files.catchUp();
   assert.equal(modeOf(join(files.directory, 'csv')), 0o700);
-  await expectExport(files, 0, /: 0 differences/, 'verify', '--sample', '5');
+  await expectExport(files, 1, /: 0 differences\nINCOMPLETE: .* not in the sample/, 'verify', '--sample', '5');
 
   cash.send(ethers.toBeHex(0x1005, 20), 'setContractStatus(address,bool)', cash.token, 'true', '--check-code');
   assert.match(cash.attempt('confidential', 'audit', ...cash.withKeys(...cash.auditors)).stderr, /Contract is frozen/);

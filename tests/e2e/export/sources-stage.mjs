@@ -6,11 +6,12 @@ import { deepStrictEqual as same, match } from 'node:assert';
 import { createHash } from 'node:crypto';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { accept, accounts, assert, ethers, now, option, rpc, setKey, sleep, until } from '../harness/chain.mjs';
+import { accept, accounts, assert, ethers, freePorts, now, option, rpc, setKey, sleep, until } from '../harness/chain.mjs';
 import { scenario } from '../harness/runner.mjs';
 
 const kTableManager = ethers.toBeHex(0x1002, 20);
 const kLoggingCode = '0x600760286000a160016000f3'; // Emits a log and deploys one byte.
+const kAnyTokenCode = '0x6360205ff35f526004601cf3'; // Deploys code that returns one word for any call.
 const kMirrorAll = ['[tables]', 'user_tables = all'];
 const kTables = new ethers.Interface([
   'function createTable(string, (string, string[]))', 'function createKVTable(string, string, string)',
@@ -179,6 +180,39 @@ async function checkArchive(context, chain) {
   same((await run.rows('user_table_rows')).map(row => row.key_text), ['b']);
 }
 
+// The other two Raft sealers are a quorum, so node0 is stale while it does not hear them.
+async function checkStaleNode(context, chain) {
+  chain.start();
+  const { contractAddress: token } = await new Sender(chain.web3(0)).send({ data: kAnyTokenCode });
+  const monitoring = `127.0.0.1:${await freePorts(15000, 1)}`;
+  const health = async () => (await fetch(`http://${monitoring}/health`)).status;
+  const source = `url = ${chain.web3(0)}`;
+  const follower = await context.newExport('sqlite', { source, options: `monitoring = ${monitoring}` });
+  const exporter = follower.start();
+  await until('the exporter has no lag', 30_000, async () => await health() === 200 && (await follower.json('status')).lag_blocks === 0);
+  const head = await rpc(chain.web3(0), 'eth_blockNumber');
+
+  for (const node of ['node1', 'node2']) await chain.jsonLater('chain', 'stop', join(chain.dir, node));
+  await until('the exporter is unhealthy', 30_000, async () => await health() === 503);
+  match(await (await fetch(`http://${monitoring}/metrics`)).text(), /^hanse_export_lag_seconds\S+ nan$/m);
+  const assertIncomplete = async (target, ...args) => {
+    const { verdict, lag_blocks: lag } = await target.report(...args);
+    assert(verdict === 'incomplete' && lag !== 0, `${args[0]} is ${verdict}, with a lag of ${lag}`);
+  };
+  await assertIncomplete(follower, 'status');
+  for (const port of [source, [`url = ${chain.native(0)}`, 'group = group0']]) {
+    const job = await context.newExport('sqlite', { source: port, mapping: `[token.cash]\naddress = ${token}` });
+    same((await job.json('run', '--to-block', String(Number(head)))).exported_block, Number(head));
+    for (const args of [['run', '--to-block', 'latest', '--retry-seconds', '0'], ['status'], ['verify']]) await assertIncomplete(job, ...args);
+    job.configure({ mapping: `[token.later]\naddress = ${accounts[1].address}` });
+    match((await job.report('run', '--to-block', '1', '--retry-seconds', '0')).error, /may lack the token/);
+  }
+
+  await chain.jsonLater('chain', 'start', join(chain.dir, 'node1'));
+  await until('the exporter is healthy', 30_000, async () => await health() === 200);
+  same((await exporter.stop()).status, 0);
+}
+
 export default async function (context) {
   const dev = await context.startDevChain();
   const sender = new Sender(dev.url);
@@ -190,4 +224,6 @@ export default async function (context) {
     { nodes: 1, funded: false, form: option('form', 'pro'), args: ['--sm'] }, chain => checkSite(context, chain));
   await accept('pruned data stops an export, which continues from an archive or a new snapshot',
     { nodes: 1, form: 'air', consensus: 'raft' }, chain => checkArchive(context, chain));
+  await accept('nothing passes on a stale node, except an export up to a block number',
+    { nodes: 3, form: 'air', consensus: 'raft' }, chain => checkStaleNode(context, chain));
 }

@@ -6,7 +6,7 @@ import { execFile } from 'node:child_process';
 import { existsSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
 import { promisify } from 'node:util';
-import { assert, hanse, option } from '../harness/chain.mjs';
+import { accounts, assert, hanse, option, rpc, until } from '../harness/chain.mjs';
 import { scenario, skip } from '../harness/runner.mjs';
 import { createCredentials } from './sql-server.mjs';
 
@@ -53,11 +53,28 @@ async function testWebhook(context) {
   assert(copies === 1, `the receiver stored block 0 ${copies} times`);
 }
 
+// The exporter has no monitoring address, so only the missing progress shows the failure.
+async function testFailingWebhook(context) {
+  const { source, url } = await context.startDevChain();
+  const target = await context.newExport('webhook', { source });
+  await target.catchUp();
+  const exporter = target.start();
+  target.server.statuses.push(...Array(1000).fill(500));
+  await rpc(url, 'eth_sendTransaction', { from: accounts[0].address, to: accounts[1].address });
+  await until('the receiver fails', 30_000, () => exporter.stderr.includes('HTTP 500'));
+  const { verdict, lag_blocks: lag } = await target.report('status');
+  assert(verdict === 'incomplete' && lag === 1, `the verdict is ${verdict}, with a lag of ${lag}`);
+  target.server.statuses.length = 0;
+  await until('the export catches up', 60_000, () => target.json('status'));
+}
+
 export default async function (context) {
   if (context.sinks.includes('kafka')) {
     await testKafka(context);
     await scenario("the Kafka sink checks a broker's CA and host name", () => testKafkaTls(context));
   }
-  if (context.sinks.includes('webhook'))
+  if (context.sinks.includes('webhook')) {
     await scenario('a webhook keeps its id across retries and stops at HTTP 410', () => testWebhook(context));
+    await scenario('status does not pass while the receiver fails', () => testFailingWebhook(context));
+  }
 }

@@ -30,7 +30,7 @@ export class GroupExporter {
     }
     const { blockNumber } = this.group.load.acknowledged.at(-1);
     await eventually(`the export does not reach block ${blockNumber}`, async () =>
-      assert((await this.target.json('status')).exported_block >= blockNumber, this.#process.stderr));
+      assert((await this.target.report('status')).exported_block >= blockNumber, this.#process.stderr));
   }
 
   // Checks that each acknowledged transaction is exported once. The load must be paused.

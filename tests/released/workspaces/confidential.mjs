@@ -5,7 +5,7 @@ import assert from 'node:assert/strict';
 import { ConfidentialFixture, kPassword } from '../../e2e/confidential/fixture.mjs';
 import { isSubmission, runThroughRelay } from '../../e2e/confidential/relay.mjs';
 import { until } from '../../e2e/harness/chain.mjs';
-import { json, kTimeoutMs, kWeb3, kWorkspace, read, run, write } from './workspace.mjs';
+import { json, kTimeoutMs, kWeb3, kWorkspace, read, run, verifyExport, write } from './workspace.mjs';
 
 const withKey = name => `--token ${read('cash.address')} --key ${name}.json --password-file cash.password --rpc ${kWeb3}`;
 const asPayer = command => `confidential ${command} --from test6 ${withKey('test6')}`;
@@ -40,6 +40,6 @@ export const confidentialWallet = {
   resume() {
     run(asPayer('transfer test9 80.5 --acknowledge'));
     run('export run audited.ini --to-block latest');
-    run('export verify audited.ini --all');
+    verifyExport('audited.ini');
   },
 };

@@ -7,7 +7,7 @@ import { execFileSync } from 'node:child_process';
 import { chmodSync, cpSync, existsSync, readdirSync, rmSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { until } from '../../e2e/harness/chain.mjs';
-import { json, kTimeoutMs, kWorkspace, read, run, setKeys, write } from './workspace.mjs';
+import { json, kTimeoutMs, kWorkspace, read, run, setKeys, verifyExport, write } from './workspace.mjs';
 
 process.env.PATH = `${fileURLToPath(new URL('host', import.meta.url))}:${process.env.PATH}`;
 
@@ -75,7 +75,7 @@ const deployment = {
       assert.match(read(program), /# first/, `${name} was not rolled back`);
     }
     run('transfer test1 1 --from test0');
-    run('export verify host/.local/share/hanse/data/reports/export.ini');
+    verifyExport('host/.local/share/hanse/data/reports/export.ini');
   },
 };
 

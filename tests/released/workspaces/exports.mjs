@@ -3,7 +3,7 @@
 // Exports with their positions and manifests, and the state and reports of a reconciliation.
 import assert from 'node:assert/strict';
 import { accounts, rpc, sleep, until } from '../../e2e/harness/chain.mjs';
-import { digestsOf, json, kTimeoutMs, kWeb3, read, run, start, withReceiver, write } from './workspace.mjs';
+import { digestsOf, json, kTimeoutMs, kWeb3, read, run, start, verifyExport, withReceiver, write } from './workspace.mjs';
 
 const kSinks = { csv: 'csv', parquet: 'parquet', sqlite: 'export.db' }, kWebhookPort = 9003;
 const kTablesFromState = ['coin_transfers', 'tokens']; // Their rows cannot be verified once the node has pruned a block's state.
@@ -20,7 +20,7 @@ export const fileExports = {
       run(`export run ${type}.ini --to-block latest`);
     }
   },
-  read: () => Object.keys(kSinks).map(type => json(`export verify ${type}.ini --all`).rows),
+  read: () => Object.keys(kSinks).map(type => verifyExport(`${type}.ini`).rows),
   resume(rowCounts) {
     const tableFilesOf = directory => Object.entries(digestsOf(directory)).filter(([name]) => !name.startsWith('.hanse'));
     const stored = ['csv', 'parquet'].map(directory => ({ directory, files: tableFilesOf(directory) }));
@@ -28,7 +28,7 @@ export const fileExports = {
     run(['sql', "update stock set name = 'black tea' where id = 1", '--from', 'test0']);
     for (const [i, type] of Object.keys(kSinks).entries()) {
       run(`export run ${type}.ini --to-block latest`);
-      const { rows, unchecked_tables: unchecked } = json(`export verify ${type}.ini --all`);
+      const { rows, unchecked_tables: unchecked } = verifyExport(`${type}.ini`);
       assert(rows > rowCounts[i], `the ${type} export did not resume`);
       if (type === 'sqlite') assert.deepEqual(unchecked.filter(({ table }) => !kTablesFromState.includes(table)), []); // Only an SQL sink's mirror can be verified.
     }

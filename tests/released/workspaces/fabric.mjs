@@ -8,7 +8,7 @@ import { clientOf, createRequest, enroll, userOf } from '../../e2e/fabric-ca/cli
 import { load } from '../../e2e/fabric/channel.mjs';
 import { withProbe } from '../../e2e/fabric/probed.mjs';
 import { until } from '../../e2e/harness/chain.mjs';
-import { json, kTimeoutMs, kWorkspace, read, run, setKeys, withServer, write } from './workspace.mjs';
+import { json, kTimeoutMs, kWorkspace, read, run, setKeys, verifyExport, withServer, write } from './workspace.mjs';
 
 const { blockHash } = await load('wire/blocks.mjs');
 const { collections, or } = await load('wire/policies.mjs');
@@ -101,7 +101,7 @@ const channel = {
     run('chain start chain');
   },
   open: () => run('chain start chain'),
-  read: () => ({ snapshots: [0, 1].map(i => onNode(i, 'snapshot mychannel --list')), exportedRows: json('export verify channel.ini --all').rows }),
+  read: () => ({ snapshots: [0, 1].map(i => onNode(i, 'snapshot mychannel --list')), exportedRows: verifyExport('channel.ini').rows }),
   close: () => run('chain stop chain'),
   async resume({ snapshots: [{ completed: [snapshot] }], exportedRows }) {
     run('chain stop chain/node1');
@@ -121,7 +121,7 @@ const channel = {
         (await network.read(1, [['get', 'kept'], ['get', 'price', 'pair']])).join() === '{"size":1},17');
     });
     run('export run channel.ini --to-block latest');
-    assert(json('export verify channel.ini --all').rows > exportedRows, 'the export did not resume');
+    assert(verifyExport('channel.ini').rows > exportedRows, 'the export did not resume');
   },
 };
 

@@ -58,6 +58,14 @@ export function run(command, { input = '', status = 0 } = {}) {
 
 export const json = (command, options) => JSON.parse(run([...argvOf(command), '-o', 'json'], options));
 
+// Returns the report of an export that has no differences. Some tables cannot be compared, so it may be incomplete.
+export function verifyExport(config) {
+  const { stdout, stderr } = spawnSync(hanse, argvOf(`export verify ${config} --all -o json`), { encoding: 'utf8', timeout: 3 * kTimeoutMs });
+  const report = JSON.parse(stdout || '{}');
+  assert(report.rows > 0 && report.difference_count === 0, `${config} was not verified:\n${stdout}${stderr}`);
+  return report;
+}
+
 // Starts a program. `output` collects its standard output and standard error, and `ended` resolves to its exit status.
 export function start(command, program = hanse) {
   const child = spawn(program, argvOf(command));

@@ -17,11 +17,6 @@ constexpr std::chrono::seconds kResponseTimeout{60};
 constexpr std::size_t kResponseBytesMax = 32U << 20;
 constexpr std::uint64_t kPageBytesMax = 8ULL << 30;
 
-Result<std::unique_ptr<sdk::HttpTransport>> open_transport(const GroupSourceOptions& options) {
-  auto endpoint = TRY(net::Endpoint::open(options.server()));
-  return std::make_unique<sdk::HttpTransport>(std::move(endpoint), kResponseTimeout, kResponseBytesMax);
-}
-
 // Returns the body of a response with status 200.
 Result<std::string> post_query(sdk::HttpTransport& transport, std::string_view request) {
   auto response = transport.post(request);
@@ -57,6 +52,12 @@ std::unexpected<Error> classify_rpc_error(const Error& error) {
   return fail(is_temporary ? Code::unreachable : code, "{}", error.text);
 }
 
+// Only an age shows that the node checks its head at all.
+HeadState head_state_of(const port::ExportChunk& chunk) {
+  if (chunk.is_stale) return HeadState::stale;
+  return chunk.quorum_age_ms ? HeadState::current : HeadState::unknown;
+}
+
 }  // namespace
 
 Error classify_rejection(const net::Endpoint& endpoint, const net::HttpResponse& response) {
@@ -84,10 +85,13 @@ Result<Bytes> ExportClient::fetch_encoded(port::ExportQuery query, const Awaited
     const std::string reply = TRY(transport_(request, awaited));
     const auto chunk = TRY(tars::decode<port::ExportChunk>(as_bytes(reply)));
     const bool is_valid = (chunk.suite == Suite::standard || chunk.suite == Suite::sm) && chunk.head >= 0 &&
-                          chunk.page_size <= kPageBytesMax && (page.empty() || chunk.digest == request.digest);
+                          chunk.quorum_age_ms.value_or(0) >= 0 && chunk.page_size <= kPageBytesMax &&
+                          (page.empty() || chunk.digest == request.digest);
     if (!is_valid) break;
     suite_ = chunk.suite;
     head_ = chunk.head;
+    head_state_ = head_state_of(chunk);
+    quorum_age_ms_ = chunk.quorum_age_ms;
     append(page, chunk.bytes);
     if (page.size() == chunk.page_size) return page;
     if (page.size() > chunk.page_size || chunk.bytes.empty() || !chunk.digest) break;
@@ -99,7 +103,8 @@ Result<Bytes> ExportClient::fetch_encoded(port::ExportQuery query, const Awaited
 
 Result<std::unique_ptr<ExportClient>> open_export_client(const GroupSourceOptions& options) {
   // Copies of the transport share the connection.
-  const std::shared_ptr<sdk::HttpTransport> http = TRY(open_transport(options));
+  auto endpoint = TRY(net::Endpoint::open(options.server()));
+  const auto http = std::make_shared<sdk::HttpTransport>(std::move(endpoint), kResponseTimeout, kResponseBytesMax);
   return std::make_unique<ExportClient>(
       [http, options](const port::ExportRequest& request, const AwaitedBlock& awaited) -> Result<std::string> {
         const auto body = post_query(*http, export_request_text(options.group, request, awaited));
@@ -108,17 +113,6 @@ Result<std::unique_ptr<ExportClient>> open_export_client(const GroupSourceOption
         if (!chunk) return fail(chunk.error(), "{}: {}", describe(options), printable(chunk.error().text));
         return chunk;
       });
-}
-
-Result<bool> is_node_syncing(const GroupSourceOptions& options) {
-  const auto http = TRY(open_transport(options));
-  const auto call = [&](std::string_view method, std::string_view params) -> Result<std::string> {
-    return sdk::result_of(TRY(post_query(*http, sdk::request_text(method, params))));
-  };
-  if (options.group.empty()) return TRY(call("eth_syncing", "[]")) != "false";
-  const std::string params = JsonWriter().begin_array().text(options.group).text("").end_array().take();
-  // The status is JSON within a JSON string.
-  return !TRY(call("getSyncStatus", params)).contains(R"(\"isSyncing\":false)");
 }
 
 }  // namespace hanse::exporter

@@ -33,6 +33,8 @@ class ExportClient {
   // These return what the node reported with the last page.
   Suite suite() const { return suite_; }
   BlockNumber head() const { return head_; }
+  HeadState head_state() const { return head_state_; }
+  std::optional<TimeMs> quorum_age_ms() const { return quorum_age_ms_; }
 
  private:
   Result<Bytes> fetch_encoded(port::ExportQuery query, const AwaitedBlock& awaited);
@@ -40,13 +42,12 @@ class ExportClient {
   Transport transport_;
   Suite suite_ = Suite::standard;
   BlockNumber head_ = 0;
+  HeadState head_state_ = HeadState::unknown;
+  std::optional<TimeMs> quorum_age_ms_;
 };
 
 // Loads the certificates, but does not connect yet.
 Result<std::unique_ptr<ExportClient>> open_export_client(const GroupSourceOptions& options);
-
-// Returns true if the node knows that it lacks blocks.
-Result<bool> is_node_syncing(const GroupSourceOptions& options);
 
 // In the errors of these two functions, temporary failures get the code unreachable or timeout.
 Error classify_rejection(const net::Endpoint& endpoint, const net::HttpResponse& response);  // The status is not 200.

@@ -51,13 +51,15 @@ class NodeSource final : public Source {
                       .name = std::move(page.group),
                       .genesis = page.genesis,
                       .head = client_->head(),
-                      .oldest_block = page.oldest_block};
+                      .oldest_block = page.oldest_block,
+                      .head_state = client_->head_state(),
+                      .quorum_age_ms = client_->quorum_age_ms()};
   }
 
   Result<BlockPage> read(const ReadOptions& options) override {
     const port::ExportBlocks query{options.first, options.last, options.extras.coins_from, options.extras.with_tokens};
     auto exported = TRY(client_->fetch(query, {options.first, options.wait}));
-    BlockPage page{.head = client_->head()};
+    BlockPage page{.head = client_->head(), .head_state = client_->head_state()};
     page.blocks.reserve(exported.blocks.size());
     for (port::ExportedBlock& block : exported.blocks) {
       const BlockNumber number = block.header.number;

@@ -14,6 +14,13 @@ namespace hanse::exporter {
 
 enum class LedgerKind : std::uint8_t { group, channel };
 
+// What a node or a peer says about the head that it reports.
+enum class HeadState : std::uint8_t {
+  unknown,  // It does not say, as with an archive, a node or peer of release 0.4.0, or one of Fabric's own peers.
+  current,  // No later block was final ten seconds ago.
+  stale,    // It may lack later blocks.
+};
+
 struct LedgerInfo {
   LedgerKind kind = LedgerKind::group;
   Suite suite = Suite::standard;
@@ -22,6 +29,10 @@ struct LedgerInfo {
   BlockNumber head = 0;
   BlockNumber oldest_block = 0;  // Earlier blocks cannot be read from this source.
   bool is_finite = false;        // True for an archive, which gets no new blocks.
+  HeadState head_state = HeadState::unknown;
+  // According to a whole quorum of the group, no block after `head` was final this long before info() was called. It is
+  // absent if no quorum has confirmed `head`, and for a channel.
+  std::optional<TimeMs> quorum_age_ms = {};
 };
 
 struct GroupBlock {
@@ -61,6 +72,7 @@ struct ReadOptions {
 struct BlockPage {
   std::vector<SourceBlock> blocks;  // consecutive from `first`; a few megabytes, or one larger block
   BlockNumber head = 0;
+  HeadState head_state = HeadState::unknown;
 };
 
 class Source {

@@ -6,7 +6,6 @@
 
 #include "apps/export/channel/channel_mapper.hpp"
 #include "apps/export/channel/channel_source.hpp"
-#include "apps/export/group/export_client.hpp"
 #include "apps/export/mapping/group_mapper.hpp"
 #include "apps/export/service/auditor_keys.hpp"
 #include "apps/export/sql/sql_sink.hpp"
@@ -72,7 +71,6 @@ Result<SourceConfig> read_group_config(ConfigFile& file, const std::string& dire
     if (!token.key_files.empty()) token.decrypt = make_decrypt(token);
   config.user_tables = TRY(read_user_table_options(file));
   config.open = [options] { return open_group_source(options); };
-  if (options.archive.empty()) config.is_syncing = [options] { return is_node_syncing(options); };
   config.make_mapper = std::bind_front(make_group_mapper, config.mapping);
   return config;
 }

@@ -25,7 +25,6 @@ struct SourceConfig {
   UserTableOptions user_tables;
   std::function<Result<std::unique_ptr<Source>>()> open;
   std::function<Result<std::unique_ptr<Mapper>>(const LedgerInfo&, BlockNumber from_block, const State&)> make_mapper;
-  std::function<Result<bool>()> is_syncing = [] { return false; };
 
   // Returns null if user tables are not exported.
   Result<std::unique_ptr<UserTableMirror>> open_mirror(const State& state) const;

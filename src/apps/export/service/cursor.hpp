@@ -46,6 +46,10 @@ Result<void> check_same_chain(const Cursor& cursor, const LedgerInfo& ledger, So
 // Fails with a temporary error if a node with this head lacks exported blocks.
 Result<void> check_node_is_current(const Cursor& cursor, BlockNumber head);
 
+// Describes a source whose head is HeadState::stale.
+constexpr const char* kStaleSource =
+    "the source cannot confirm that it has the latest block; check its connections, or use another node";
+
 // Reads a block that the source is known to have.
 Result<BlockMark> read_mark(Source& source, BlockNumber number);
 // Passes each block of a range that the source is known to have to `visit`. If `visit` adds the blocks to a
@@ -54,6 +58,8 @@ Result<void> for_each_block(Source& source, BlockNumber first, BlockNumber last,
                             const std::function<Result<void>(const SourceBlock&)>& visit, const ReadExtras& extras = {},
                             Mapper* mapper = nullptr);
 
-inline bool is_temporary(const Error& error) { return error.code == Code::unreachable || error.code == Code::timeout; }
+inline bool is_temporary(const Error& error) {
+  return error.code == Code::unreachable || error.code == Code::timeout || error.code == Code::not_current;
+}
 
 }  // namespace hanse::exporter

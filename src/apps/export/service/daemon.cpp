@@ -64,7 +64,7 @@ Result<ExportStatus> run_daemon(const ExportConfig& config, const RunOptions& op
     if (task.wait_for(kStopTimeout) != std::future_status::ready)
       callbacks.on_stop_timeout(status_after_signal(monitor, options));
   }
-  TRY(task.get());
+  if (const auto outcome = task.get(); !outcome && outcome.error().code != Code::not_current) return pass(outcome);
   return stop.stop_requested() ? status_after_signal(monitor, options) : monitor.status();
 }
 

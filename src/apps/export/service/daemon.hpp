@@ -15,8 +15,8 @@ struct DaemonCallbacks {
   std::function<void(const ExportStatus&)> on_stop_timeout;
 };
 
-// Runs until the export ends or SIGINT or SIGTERM arrives. If the export has a last block, a signal is reported as an
-// error in the status. Call it before starting any thread. The callbacks run on the calling thread.
+// Runs until the export ends or SIGINT or SIGTERM arrives. If the export has a last block, a signal or a stale source
+// is reported as an error in the status. Call it before starting any thread. The callbacks run on the calling thread.
 Result<ExportStatus> run_daemon(const ExportConfig& config, const RunOptions& options,
                                 const DaemonCallbacks& callbacks);
 

@@ -29,6 +29,7 @@ class Monitor {
   net::HttpResponse respond(const net::HttpRequest& request);
 
  private:
+  void record_head(BlockNumber head, HeadState state);  // The caller holds the mutex.
   std::string render_metrics();
 
   BlockNumber from_block_;
@@ -41,9 +42,12 @@ class Monitor {
   ExportStatus status_;
   bool has_cursor_ = false;
   std::optional<TimeMs> pending_since_ms_;
+  HeadState head_state_ = HeadState::unknown;
+  std::chrono::steady_clock::time_point head_reported_at_;
 };
 
-// Returns the running exporter's status, or else compares the sink with the source. Fails only if the sink is
+// Returns the running exporter's status, or else compares the sink with the source. If a commit is due, it waits a few
+// seconds for the export to catch up, and reports an error in the status if it does not. Fails only if the sink is
 // unreadable.
 Result<ExportStatus> query_status(const ExportConfig& config);
 

@@ -161,7 +161,7 @@ class ExportLedger final : public reconcile::Ledger {
           fmt::format("the export is at block {} of {}, so later payments are not compared. Let it "
                       "catch up, or set --to or --to-block.",
                       last_block_, ledger_.head));
-    else if (!ledger_.is_finite && config_.source.is_syncing().value_or(true))
+    else if (ledger_.head_state == HeadState::stale)
       found.doubts.emplace_back(
           "the node may lack later blocks. Use a node that is in sync, or set --to or --to-block.");
     return found;
@@ -340,7 +340,7 @@ class ExportLedger final : public reconcile::Ledger {
   Result<void> wait_for_mirror() {
     if (source_error_)
       return fail(*source_error_, "cannot check that [chain] export is current: {}", source_error_->text);
-    if (ledger_.head < last_block_ || (!ledger_.is_finite && TRY(config_.source.is_syncing())))
+    if (ledger_.head < last_block_ || ledger_.head_state == HeadState::stale)
       return fail(Code::not_found, "cannot check that [chain] export is current: {} is not in sync",
                   config_.source.description);
     for (int poll = 0; poll < kMirrorPollCount && last_block_ < ledger_.head; ++poll) {
@@ -391,7 +391,7 @@ class ExportLedger final : public reconcile::Ledger {
       if (last_block_ + 1 >= ledger_.oldest_block && TRY(block_time(last_block_ + 1)) >= end_ms) return {};
       return export_is_behind();
     }
-    if (ledger_.is_finite || ledger_.head < last_block_ || TRY(config_.source.is_syncing()))
+    if (ledger_.is_finite || ledger_.head < last_block_ || ledger_.head_state == HeadState::stale)
       return fail(Code::not_found,
                   "{} has not reached the end of the period: it ends at block {}; use a node that is in sync",
                   config_.source.description, ledger_.head);

@@ -39,7 +39,7 @@ TEST_F(LedgerPeriod, MayEndAfterTheLastBlockOnlyIfNoBlockIsMissing) {
   chain.info.is_finite = true;
   EXPECT_EQ(blocks_in(19'000, 99'000), "rejected");
   chain.info.is_finite = false;
-  config.source.is_syncing = [] { return true; };
+  chain.info.head_state = HeadState::stale;
   EXPECT_EQ(blocks_in(19'000, 99'000), "rejected");
   chain.info.head = 21;
   EXPECT_EQ(blocks_in(19'000, 21'001), "rejected");
@@ -52,9 +52,9 @@ TEST_F(LedgerPeriod, WithoutAnEndIsInDoubtUnlessItReachesTheNewestBlock) {
     return open_ledger(config).value()->caveats({}, has_end).doubts.size();
   };
   EXPECT_EQ(doubt_count(false), 0u);
-  config.source.is_syncing = [] { return true; };
+  chain.info.head_state = HeadState::stale;
   EXPECT_EQ(doubt_count(false), 1u);
-  config.source.is_syncing = [] { return false; };
+  chain.info.head_state = HeadState::current;
   chain.info.head = 21;
   EXPECT_EQ(doubt_count(false), 1u);
   EXPECT_EQ(doubt_count(true), 0u);

@@ -49,7 +49,7 @@ class Runner {
         backoff = options_.first_backoff;
       }
       if (options_.retry_for && now - *failing_since_ >= *options_.retry_for) return outcome;
-      monitor_.set_phase(failure_phase_, error.text);
+      monitor_.set_phase(error.code == Code::not_current ? Phase::waiting : failure_phase_, error.text);
       monitor_.record_retry();
       sleep_unless_stopped(backoff, stop_);
       backoff = std::min(backoff * 2, options_.first_backoff * kBackoffFactorMax);
@@ -74,6 +74,7 @@ class Runner {
     has_reached_source_ = true;
     if (!stored) return pass(stored);
     TRY(check_source(*stored, ledger, *source));
+    TRY(resolve_last_block(ledger));
     if (!has_checked_tokens_) TRY(check_tokens(config_.source));
     has_checked_tokens_ = true;
 
@@ -85,7 +86,6 @@ class Runner {
     monitor_.set_cursor(cursor);
     cursor.ledger = ledger;
     cursor.writer = writer_;
-    TRY(resolve_last_block(ledger));
 
     Pipeline pipeline({config_, *source, *sink, monitor_, stop_}, std::move(cursor), checkpoint.revision);
     Result<void> outcome = pipeline.run(checkpoint.state, options_.last_block);
@@ -134,7 +134,12 @@ class Runner {
 
   Result<void> resolve_last_block(const LedgerInfo& ledger) {
     BlockNumber& last = options_.last_block;
-    if (last == kBlockNumberMax && (options_.stops_at_head || ledger.is_finite)) last = ledger.head;
+    if (last == kBlockNumberMax && (options_.stops_at_head || ledger.is_finite)) {
+      if (ledger.head_state == HeadState::stale)
+        return fail(Code::not_current, "{}. To export the blocks that it has, use --to-block {}", kStaleSource,
+                    ledger.head);
+      last = ledger.head;
+    }
     if (ledger.is_finite && last > ledger.head)
       return fail(Code::bad_request, "cannot export up to block {}: the archive ends at block {}", last, ledger.head);
     return {};
@@ -158,7 +163,8 @@ Result<void> run_export(const ExportConfig& config, const RunOptions& options, M
                         const std::stop_token& stop) {
   Result<void> outcome = Runner(config, options, monitor, stop).run();
   if (outcome) monitor.set_phase(Phase::stopped);
-  else monitor.set_phase(Phase::failed, outcome.error().text);
+  else
+    monitor.set_phase(outcome.error().code == Code::not_current ? Phase::waiting : Phase::failed, outcome.error().text);
   return outcome;
 }
 

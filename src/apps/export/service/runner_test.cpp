@@ -103,6 +103,61 @@ TEST_F(ExportRunner, WaitsForANodeThatIsBehind) {
   EXPECT_TRUE(has_exactly(0, 30));
 }
 
+TEST_F(ExportRunner, TakesTheLatestBlockOnlyFromANodeThatIsNotStale) {
+  chain.info.head_state = HeadState::stale;
+  config.source.open = [&] {
+    if (monitor->status().phase == Phase::waiting) {
+      chain.info.head = 30;
+      chain.info.head_state = HeadState::current;
+    }
+    return std::make_unique<ChainSource>(chain);
+  };
+  ASSERT_TRUE(run());
+  EXPECT_TRUE(has_exactly(0, 30));
+  EXPECT_TRUE(verdict_of(monitor->status()).has_passed());
+}
+
+TEST_F(ExportRunner, ExportsFromAStaleNodeOnlyUpToABlockNumber) {
+  chain.info.head_state = HeadState::stale;
+  options.retry_for = std::chrono::seconds(0);
+  EXPECT_EQ(code_of(run()), Code::not_current);
+  EXPECT_EQ(verdict_of(monitor->status()).name(), "incomplete");
+  options = {.last_block = 20};
+  ASSERT_TRUE(run());
+  EXPECT_TRUE(has_exactly(0, 20));
+  EXPECT_TRUE(verdict_of(monitor->status()).has_passed());
+  EXPECT_FALSE(monitor->status().lag_blocks);
+}
+
+TEST_F(ExportRunner, ReportsNoLagOnlyIfNothingIsInDoubt) {
+  ASSERT_TRUE(run());
+  const Cursor cursor = read_cursor(store.checkpoint.state, 0).value();
+  for (const HeadState state : {HeadState::unknown, HeadState::current, HeadState::stale}) {
+    chain.info.head_state = state;
+    EXPECT_EQ(verdict_of(query_status(config).value()).has_passed(), state != HeadState::stale);
+    for (const bool is_failing : {false, true}) {
+      Monitor live(config);
+      live.set_cursor(cursor);
+      live.record_page({.head = 20, .head_state = state});
+      live.set_phase(is_failing ? Phase::retrying : Phase::following, is_failing ? "HTTP 500" : "");
+      const bool is_fine = state != HeadState::stale && !is_failing;
+      EXPECT_EQ(live.status().lag_blocks == 0, is_fine);
+      EXPECT_EQ(verdict_of(live.status()).has_passed(), is_fine);
+      EXPECT_EQ(live.respond({.method = "GET", .target = "/health"}).status, is_fine ? 200 : 503);
+      const std::string metrics = live.respond({.method = "GET", .target = "/metrics"}).body;
+      EXPECT_EQ(metrics.contains("hanse_export_lag_seconds{export=\"default\"} 0\n"), is_fine);
+    }
+  }
+}
+
+TEST_F(ExportRunner, IsUpToDateWhileNoCommitIsDue) {
+  ASSERT_TRUE(run());
+  chain.info.head = 21;
+  chain.times[21] = std::chrono::system_clock::now().time_since_epoch() / std::chrono::milliseconds(1);
+  config.commit_interval = std::chrono::hours(1);
+  EXPECT_TRUE(verdict_of(query_status(config).value()).has_passed());
+}
+
 TEST_F(ExportRunner, NeverSkipsPrunedBlocks) {
   ASSERT_TRUE(run());
   chain.info.head = 30;
@@ -161,6 +216,7 @@ TEST_F(ExportRunner, HasNoLagOnAnIdleChain) {
   const ExportStatus status = query_status(config).value();
   EXPECT_EQ(status.lag_blocks, 3);
   EXPECT_GT(status.lag_seconds, 0);
+  EXPECT_EQ(verdict_of(status).name(), "incomplete");
   EXPECT_EQ(to_json(parse_status(to_json(status)).value()), to_json(status));
 }
 

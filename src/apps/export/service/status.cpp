@@ -53,6 +53,15 @@ ExportStatus status_from(const nlohmann::json& json) {
 
 std::string_view to_text(Phase phase) { return kPhaseNames[static_cast<std::size_t>(phase)]; }
 
+Verdict verdict_of(const ExportStatus& status) {
+  Verdict verdict;
+  if (status.phase == Phase::failed || status.phase == Phase::retrying) verdict.fail();
+  else if (!status.error.empty() || (!status.lag_blocks && status.phase != Phase::stopped))
+    verdict.omit(status.exported_block ? fmt::format("the export may lack blocks after {}", *status.exported_block)
+                                       : "no block is exported");
+  return verdict;
+}
+
 std::string to_json(const ExportStatus& status) {
   std::string time;
   if (status.exported_time_ms) append_timestamp(time, *status.exported_time_ms);

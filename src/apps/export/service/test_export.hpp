@@ -33,7 +33,7 @@ class ChainSource final : public Source {
   Result<BlockPage> read(const ReadOptions& options) override {
     if (chain_.before_read) TRY(chain_.before_read(options.first));
     if (options.first < chain_.info.oldest_block) return fail(Code::not_found, "pruned");
-    BlockPage page{.head = chain_.info.head};
+    BlockPage page{.head = chain_.info.head, .head_state = chain_.info.head_state};
     for (BlockNumber n = options.first; n <= std::min({options.last, page.head, options.first + 2}); ++n)
       page.blocks.push_back({.number = n,
                              .hash = hash_of(n, n >= chain_.fork_block),
@@ -80,6 +80,7 @@ struct Store {
   std::map<std::string, std::multimap<std::int64_t, std::int64_t>> tables;  // They accept duplicates.
   std::optional<std::size_t> indexed_row_count;
   int writer_count = 0;
+  int scan_count = 0;
   // If set, it runs instead of apply().
   std::function<Result<void>(const Batch&, std::uint64_t revision)> on_commit;
 
@@ -111,6 +112,7 @@ class StoreSink final : public Sink {
     return store_.on_commit ? store_.on_commit(batch, revision) : store_.apply(batch, revision);
   }
   Result<void> scan(const TablePtr& table, std::int64_t first, std::int64_t last, const RowVisitor& visit) override {
+    ++store_.scan_count;
     Rows rows(table);
     for (const auto& [key, value] : store_.tables[table->name]) {
       const BlockNumber block = table->block_column == 0 ? key : value;

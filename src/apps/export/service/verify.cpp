@@ -6,11 +6,14 @@
 
 #include "apps/export/service/cursor.hpp"
 #include "base/prng.hpp"
+#include "base/text_encoding.hpp"
 
 namespace hanse::exporter {
 namespace {
 
 constexpr std::size_t kMirrorRowCountMax = 1'000'000;
+constexpr std::uint64_t kSampleRunCountMax = 32;  // Each run costs a request to the source.
+constexpr int kStrayRowAttemptCount = 5;
 
 // Maps the first block of each range to its last block.
 using BlockRanges = std::map<BlockNumber, BlockNumber>;
@@ -19,10 +22,16 @@ BlockRanges choose_blocks(BlockNumber first, BlockNumber last, std::optional<std
   const auto count = static_cast<std::uint64_t>(last - first) + 1;
   if (!sample_size || *sample_size >= count) return {{first, last}};
   Prng random(std::random_device{}());
-  BlockRanges sample{{last, last}};
-  while (sample.size() < *sample_size) {
-    const BlockNumber block = first + static_cast<BlockNumber>(random.below(count));
-    sample[block] = block;
+  const std::uint64_t size = *sample_size;
+  const std::uint64_t run_count = std::min(size, kSampleRunCountMax);
+  std::multiset<std::uint64_t> skipped_before{count - size};  // The last run ends with the last block.
+  while (skipped_before.size() < run_count) skipped_before.insert(random.below(count - size + 1));
+  BlockRanges sample;
+  for (const std::uint64_t skipped : skipped_before) {
+    const auto start_of = [&](std::uint64_t run) {
+      return first + static_cast<BlockNumber>(skipped + (size * run / run_count));
+    };
+    sample.emplace(start_of(sample.size()), start_of(sample.size() + 1) - 1);
   }
   return sample;
 }
@@ -37,7 +46,16 @@ class Verifier {
   Verifier(const ExportConfig& config, const VerifyOptions& options) : config_(config), options_(options) {}
 
   Result<VerifyReport> run() {
-    const BlockRanges ranges = TRY(open());
+    if (config_.sink.family == SinkFamily::webhook) report_.verdict.omit("a webhook's rows cannot be read back");
+    else if (const BlockRanges ranges = TRY(open()); !ranges.empty()) TRY(compare_all(ranges));
+    for (const auto& [name, reason] : report_.unchecked_tables)
+      report_.verdict.omit(fmt::format("table {}: {}", name, printable(reason)));
+    if (report_.differences.count > 0) report_.verdict.fail();
+    return std::move(report_);
+  }
+
+ private:
+  Result<void> compare_all(const BlockRanges& ranges) {
     for (const TablePtr& table : mapper_->tables()) {
       if (table->name == kCoinGapsTable) coin_gaps_ = table;  // It describes the source, not the chain.
       else add_table(table, is_complete_);
@@ -48,22 +66,17 @@ class Verifier {
                          mapper_->extras(), mapper_.get()));
     }
     TRY(compare_window());
-    const bool is_sql = config_.sink.family == SinkFamily::sql;
-    if (wants_all() && (is_sql || exported_start_ > 0)) TRY(find_rows_in(-kBlockNumberMax, exported_start_ - 1));
-    if (wants_all() && is_sql) TRY(find_rows_in(exported_head_ + 1, INT64_MAX));
+    if (wants_all()) TRY(find_stray_rows());
     TRY(read_user_tables());
     for (auto& [name, comparison] : tables_)
       if (is_checked(name) && comparison.table()->kind == TableKind::mirror) TRY(compare_mirror(comparison));
-    if (!tables_.empty() && report_.unchecked_tables.size() == tables_.size())
-      return fail(Code::not_supported, "no table can be verified: {}", report_.unchecked_tables.begin()->second);
     for (const auto& [name, blocks] : skipped_blocks_)
       report_.unchecked_tables.try_emplace(
           name, fmt::format("{} block(s) between {} and {}, because the export or the source lacks their rows",
                             blocks.count, blocks.first, blocks.last));
-    return std::move(report_);
+    return {};
   }
 
- private:
   // Connects to both sides, and returns the blocks to compare.
   Result<BlockRanges> open() {
     sink_ = TRY(config_.sink.open(SinkAccess::read));
@@ -72,33 +85,45 @@ class Verifier {
     source_ = TRY(config_.source.open());
     const LedgerInfo ledger = TRY(source_->info());
     TRY(check_same_chain(cursor, ledger, *source_));
-    if (!ledger.is_finite && !options_.last_block) TRY(check_node_is_current(cursor, ledger.head));
+    if (ledger.head_state == HeadState::stale && !options_.last_block) report_.verdict.omit(kStaleSource);
     mapper_ = TRY(config_.source.make_mapper(ledger, config_.from_block, checkpoint_.state));
     const BlockNumber configured = TRY(config_.source.make_mapper(ledger, config_.from_block, {}))->next_block();
     const BlockNumber start = std::min(configured, mapper_->first_stored_block().value_or(configured));
     const BlockNumber end = std::min(mapper_->next_block() - 1, cursor.highest.number);
-    if (end < start)
-      return fail(Code::not_found, "{} does not have all configured tables yet; run `hanse export run` first",
-                  config_.sink.description);
-    const BlockNumber first = options_.first_block.value_or(std::max(start, ledger.oldest_block));
-    const BlockNumber last = options_.last_block.value_or(std::min(end, ledger.head));
-    if (first < start || last > std::min(end, ledger.head) || first > last)
-      return fail(Code::bad_request,
-                  "cannot verify blocks {} to {}: the export has blocks {} to {}, and the source has blocks {} to {}",
-                  first, last, start, end, ledger.oldest_block, ledger.head);
+    if (end < start) {
+      report_.verdict.omit(config_.sink.description + " is empty or lacks configured tables; run `hanse export run`");
+      return BlockRanges();
+    }
+    const BlockNumber first = options_.first_block.value_or(start);
+    const BlockNumber last = options_.last_block.value_or(end);
+    if (first < start || last > end || first > last)
+      return fail(Code::bad_request, "cannot verify blocks {} to {}: the export has blocks {} to {}", first, last,
+                  start, end);
+    if (!options_.last_block) omit_blocks(end + 1, cursor.highest.number, "new tables have not reached them");
+    omit_blocks(first, std::min(last, ledger.oldest_block - 1), "the source has pruned them; use an archive");
+    omit_blocks(std::max(first, ledger.head + 1), last, "the source has not reached them");
     exported_start_ = start;
-    exported_head_ = cursor.highest.number;
-    report_.first_block = first;
-    report_.last_block = last;
-    BlockRanges ranges = choose_blocks(first, last, options_.sample_size);
+    report_.first_block = std::max(first, ledger.oldest_block);
+    report_.last_block = std::min(last, ledger.head);
+    const BlockNumber count = report_.last_block - report_.first_block + 1;
+    if (count <= 0) return BlockRanges();
+    if (options_.sample_size && *options_.sample_size < count)
+      report_.verdict.omit(fmt::format("{} of {} blocks: not in the sample", count - *options_.sample_size, count));
+    BlockRanges ranges = choose_blocks(report_.first_block, report_.last_block, options_.sample_size);
     is_complete_ = ranges == BlockRanges{{start, cursor.highest.number}};
     return ranges;
   }
 
-  bool wants_all() const { return !options_.sample_size && !options_.first_block && !options_.last_block; }
+  void omit_blocks(BlockNumber first, BlockNumber last, std::string_view reason) {
+    if (first <= last) report_.verdict.omit(fmt::format("blocks {} to {}: {}", first, last, reason));
+  }
+
+  bool has_range() const { return options_.first_block || options_.last_block; }
+  bool wants_all() const { return !has_range() && (!options_.sample_size || is_complete_); }
   bool is_checked(const std::string& table) const { return !report_.unchecked_tables.contains(table); }
 
   void add_table(const TablePtr& table, bool can_rebuild_mirror, bool ignores_block = false) {
+    if (table->kind == TableKind::mirror && has_range()) return;
     tables_.try_emplace(table->name, table, ignores_block);
     if (table->kind != TableKind::mirror) return;
     if (table->name == "private_state")
@@ -106,7 +131,7 @@ class Verifier {
     else if (config_.sink.family != SinkFamily::sql)
       report_.unchecked_tables[table->name] = "this sink stores a mirror's changes, not its current rows";
     else if (!can_rebuild_mirror)
-      report_.unchecked_tables[table->name] = "a mirror is checked only when all blocks are checked (--all)";
+      report_.unchecked_tables[table->name] = "a mirror is checked only when all blocks are checked";
   }
 
   void skip_block(const std::string& table, BlockNumber block) {
@@ -168,9 +193,9 @@ class Verifier {
           comparison.add_stored(rows, row, report_.differences);
       return {};
     };
-    // Each scan of Kafka reads the whole topic.
+    // Only a database has an index. The other sinks read whole files or topics for each scan.
     const BlockRanges single_scan{{ranges.begin()->first, ranges.rbegin()->second}};
-    for (const auto& [first, last] : config_.sink.family == SinkFamily::kafka ? single_scan : ranges) {
+    for (const auto& [first, last] : config_.sink.family == SinkFamily::sql ? ranges : single_scan) {
       const Result<void> scanned = sink_->scan(table, first, last, visit);
       if (scanned) continue;
       if (scanned.error().code != Code::not_supported) return pass(scanned);
@@ -181,13 +206,25 @@ class Verifier {
     return {};
   }
 
-  // Finds rows outside the exported blocks. They are legitimate if an exporter has committed since the checkpoint was
-  // loaded.
   Result<void> find_rows_in(BlockNumber first, BlockNumber last) {
-    VerifyReport before = report_;
     window_ = {{first, last}};
-    TRY(compare_window());
-    if (TRY(config_.sink.read_checkpoint()).revision != checkpoint_.revision) report_ = std::move(before);
+    return compare_window();
+  }
+
+  // Finds rows outside the exported blocks. A search after the head counts only if no exporter has committed meanwhile.
+  Result<void> find_stray_rows() {
+    const bool is_sql = config_.sink.family == SinkFamily::sql;
+    if (is_sql || exported_start_ > 0) TRY(find_rows_in(-kBlockNumberMax, exported_start_ - 1));
+    if (!is_sql) return {};  // The other sinks return only the rows of their commits.
+    const VerifyReport before = report_;
+    for (int attempt = 0; attempt < kStrayRowAttemptCount; ++attempt) {
+      const Checkpoint checkpoint = TRY(config_.sink.read_checkpoint());
+      const Cursor cursor = TRY(read_cursor(checkpoint.state, config_.from_block));
+      TRY(find_rows_in(cursor.highest.number + 1, INT64_MAX));
+      if (TRY(config_.sink.read_checkpoint()).revision == checkpoint.revision) return {};
+      report_ = before;
+    }
+    report_.verdict.omit("rows after the last exported block: the exporter kept committing; stop it and verify again");
     return {};
   }
 
@@ -206,10 +243,10 @@ class Verifier {
   // Takes a second snapshot of the user tables, as their expected rows.
   Result<void> read_user_tables() {
     const auto stored = TRY(config_.source.open_mirror(checkpoint_.state));
-    if (!stored) return {};
+    if (!stored || has_range()) return {};
     const auto fresh = TRY(config_.source.open_mirror({}));
     const std::string& name = fresh->table()->name;
-    add_table(fresh->table(), is_complete_ || wants_all(), true);
+    add_table(fresh->table(), wants_all(), true);
     for (bool is_done = false; !is_done && is_checked(name);) {
       Batch batch;
       is_done = TRY(fresh->advance(batch, stored->block()));
@@ -228,7 +265,6 @@ class Verifier {
   TablePtr coin_gaps_;
   std::map<std::string, BlockTally> skipped_blocks_;  // by table
   BlockNumber exported_start_ = 0;
-  BlockNumber exported_head_ = 0;
   bool is_complete_ = false;  // True if every exported block is compared.
   std::map<std::string, TableComparison> tables_;
   BlockRanges window_;
@@ -239,8 +275,6 @@ class Verifier {
 }  // namespace
 
 Result<VerifyReport> verify_export(const ExportConfig& config, const VerifyOptions& options) {
-  if (config.sink.family == SinkFamily::webhook)
-    return fail(Code::not_supported, "an export to a webhook cannot be verified, because its rows cannot be read back");
   return Verifier(config, options).run();
 }
 

@@ -14,7 +14,7 @@ struct ExportVerify : testing::Test, TestExport {
 };
 
 TEST_F(ExportVerify, FindsEachDifferenceInWindowsOfAnySize) {
-  EXPECT_EQ(verify_export(config, {}).value().differences.count, 0u);
+  EXPECT_TRUE(verify_export(config, {}).value().verdict.has_passed());
   store.tables["blocks"].erase(3);
   store.tables["blocks"].emplace(7, 7000);
   store.tables["blocks"].find(20)->second = 1;
@@ -28,15 +28,23 @@ TEST_F(ExportVerify, FindsEachDifferenceInWindowsOfAnySize) {
     Found found;
     for (const RowDifference& row : report.differences.examples) found.emplace(row.key, row.kind);
     EXPECT_EQ(found, expected);
+    EXPECT_TRUE(report.verdict.has_failed());
   }
 }
 
-TEST_F(ExportVerify, FindsARowAfterTheHeadUnlessTheExporterCommits) {
+TEST_F(ExportVerify, FindsARowAfterTheHeadOrSaysThatTheExporterKeptCommitting) {
   store.tables["blocks"].emplace(99, 0);
   EXPECT_EQ(verify_export(config, {}).value().differences.examples.at(0).key, "block_number=99");
   EXPECT_EQ(verify_export(config, {.last_block = 20}).value().differences.count, 0u);
   chain.before_read = [&](BlockNumber) { return store.apply({}, store.checkpoint.revision); };
-  EXPECT_EQ(verify_export(config, {}).value().differences.count, 0u);
+  EXPECT_EQ(verify_export(config, {}).value().differences.count, 1u);
+  config.sink.open = [&](SinkAccess) {
+    ++store.checkpoint.revision;
+    return std::make_unique<StoreSink>(store);
+  };
+  const Verdict verdict = verify_export(config, {}).value().verdict;
+  EXPECT_EQ(verdict.name(), "incomplete");
+  EXPECT_TRUE(verdict.unchecked().at(0).starts_with("rows after the last exported block"));
 }
 
 TEST_F(ExportVerify, FindsARowBeforeTheFirstBlock) {
@@ -47,21 +55,55 @@ TEST_F(ExportVerify, FindsARowBeforeTheFirstBlock) {
   EXPECT_EQ(verify_export(config, {}).value().differences.examples.at(0).key, "block_number=4");
 }
 
-TEST_F(ExportVerify, SamplesBlocksAndNamesTheUncheckedMirror) {
-  for (const SinkFamily family : {SinkFamily::sql, SinkFamily::kafka}) {
+TEST_F(ExportVerify, ASampleHasItsSizeAndPassesOnlyIfItHasEveryBlock) {
+  chain.info.head = 99;
+  ASSERT_TRUE(run());
+  for (const SinkFamily family : {SinkFamily::sql, SinkFamily::files, SinkFamily::kafka}) {
     config.sink.family = family;
-    const VerifyReport report = verify_export(config, {.sample_size = 5}).value();
-    EXPECT_EQ(report.row_count, 5u);
-    EXPECT_EQ(report.differences.count, 0u);
-    EXPECT_TRUE(report.unchecked_tables.contains("latest"));
+    for (std::uint32_t size = 1; size <= 100; ++size) {
+      const VerifyReport report = verify_export(config, {.first_block = 0, .sample_size = size}).value();
+      EXPECT_EQ(report.row_count, size);
+      EXPECT_EQ(report.verdict.name(), size < 100 ? "incomplete" : "passed");
+    }
   }
+  EXPECT_TRUE(verify_export(config, {.sample_size = 5}).value().unchecked_tables.contains("latest"));
+}
+
+TEST_F(ExportVerify, ASampleScansFilesOnce) {
+  config.sink.family = SinkFamily::files;
+  ASSERT_TRUE(verify_export(config, {.sample_size = 10}));
+  EXPECT_EQ(store.scan_count, 1);
+}
+
+TEST(ExportVerdict, NamesWhatCannotBeCompared) {
+  const std::map<std::string, std::function<void(TestExport&)>> gaps{
+      {"blocks 0 to 4: the source has pruned", [](TestExport& test) { test.chain.info.oldest_block = 5; }},
+      {"blocks 16 to 20: the source has not reached", [](TestExport& test) { test.chain.info.head = 15; }},
+      {"cannot confirm", [](TestExport& test) { test.chain.info.head_state = HeadState::stale; }},
+      {"is empty", [](TestExport& test) { test.store = {}; }},
+      {"table latest", [](TestExport& test) { test.config.sink.family = SinkFamily::files; }},
+      {"webhook", [](TestExport& test) { test.config.sink.family = SinkFamily::webhook; }}};
+  for (const auto& [expected, make_gap] : gaps) {
+    TestExport test;
+    ASSERT_TRUE(test.run());
+    make_gap(test);
+    const Verdict verdict = verify_export(test.config, {}).value().verdict;
+    ASSERT_EQ(verdict.name(), "incomplete") << expected;
+    EXPECT_TRUE(verdict.unchecked().front().contains(expected)) << verdict.unchecked().front();
+  }
+}
+
+TEST_F(ExportVerify, ARangeNeedsOnlyItsOwnBlocks) {
+  chain.info.oldest_block = 5;
+  chain.info.head_state = HeadState::stale;
+  EXPECT_TRUE(verify_export(config, {.first_block = 5, .last_block = 10}).value().verdict.has_passed());
+  EXPECT_EQ(verify_export(config, {.first_block = 4, .last_block = 10}).value().verdict.name(), "incomplete");
+  EXPECT_EQ(verify_export(config, {.last_block = 3}).value().verdict.name(), "incomplete");
 }
 
 TEST_F(ExportVerify, RejectsBlocksThatAreNotExported) {
   chain.info.head = 30;
   EXPECT_EQ(code_of(verify_export(config, {.last_block = 21})), Code::bad_request);
-  store = {};
-  EXPECT_EQ(code_of(verify_export(config, {})), Code::not_found);
 }
 
 TEST(TableComparison, IgnoresOnlyTheFormattingOfJson) {
