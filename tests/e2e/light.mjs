@@ -9,7 +9,7 @@ import { createHash } from 'node:crypto';
 import { once } from 'node:events';
 import { createServer } from 'node:http';
 import { join } from 'node:path';
-import { accept, accounts, assert, ethers, hanse, post, rpc } from './harness/chain.mjs';
+import { accept, accounts, assert, ethers, hanse, post, rpc, sleep, until } from './harness/chain.mjs';
 import { compileToken } from '../../demo/token.mjs';
 
 const { abi, bytecode } = compileToken();
@@ -102,8 +102,13 @@ async function useToken(light) {
 async function compareAll(node, light, token) {
   const same = (...question) => sameAs(node, light, ...question);
   for (const method of ['eth_chainId', 'net_version', 'eth_gasPrice', 'eth_blockNumber']) await same(method);
-  // NUMBER, TIMESTAMP, COINBASE, PREVRANDAO and the BLOCKHASH of the parent, returned by init code.
-  const surroundings = { data: '0x435f52426020524160405244606052600143034060805260a05ff3' };
+  // NUMBER, COINBASE, PREVRANDAO and the BLOCKHASH of the parent, returned by init code.
+  const surroundings = { data: '0x435f524160405244606052600143034060805260a05ff3' };
+  const timestamp = { data: '0x425f5260205ff3' };
+  assert((await same('eth_call', timestamp, hex(token.last.blockNumber))).result, 'the time was not read');
+  await sleep(1100);
+  const present = Math.floor(Date.now() / 1000);
+  assert(Number(await light.ask('eth_call', timestamp, 'latest')) >= present, 'a call at latest does not see the present time');
   for (const block of ['latest', hex(token.deployed.blockNumber), { blockHash: token.last.blockHash }]) {
     for (const method of ['eth_getBalance', 'eth_getTransactionCount', 'eth_getCode'])
       for (const address of [alice.address, token.address, builtIn(0xdead)]) await same(method, address, block);
@@ -225,6 +230,42 @@ async function checkSm(chain) {
   await rejects(light.ask('getBlockNumber', 'group0', ''), /only group group1/);
 }
 
+// node3 is an observer, which becomes stale when the sealers stop.
+async function checkStaleUpstreams(chain, token) {
+  const stale = chain.web3(3), upstream = await startProxy(chain.web3(0));
+  const [light, native] = await Promise.all([startLight(chain, [stale, upstream.url]), startLight(chain, [chain.native(3)], { args: ['--group', 'group0'] })]);
+  const page = async path => {
+    const response = await fetch(`${light.url}/${path}`);
+    return `${response.status} ${await response.text()}`;
+  };
+  const head = await light.ask('eth_blockNumber'), unknown = ethers.id('unknown');
+  deepStrictEqual(await light.ask('eth_syncing'), false);
+  match(await page('readyz'), /^200 ok/);
+  match(await page('metrics'), /^hanse_light_is_current 1$/m);
+
+  for (const i of [0, 1, 2]) await chain.jsonLater('chain', 'stop', join(chain.dir, `node${i}`));
+  await until('the light client is stale', 30_000, () => light.ask('eth_syncing'));
+  const syncing = await light.ask('eth_syncing');
+  assert(syncing.currentBlock === head && Number(syncing.headAgeMs) > 0, JSON.stringify(syncing));
+  match(await page('readyz'), /^503 [^]*last confirmed: \d+ ms ago/);
+  match(await page('metrics'), /^hanse_light_is_current 0$/m);
+  const fresh = await startLight(chain, [stale]);
+  deepStrictEqual((await fresh.ask('eth_syncing')).headAgeMs, null);
+  for (const client of [light, fresh]) {
+    for (const question of [['eth_getBalance', alice.address, 'latest'], ['eth_call', token.call('totalSupply'), 'latest'],
+      ['eth_getTransactionReceipt', unknown], ['eth_getBlockByHash', unknown, false], ['eth_getBlockByNumber', '0xffff', false]])
+      await rejects(client.ask(...question), { code: -32002 }, question[0]);
+    for (const question of [['eth_getBalance', alice.address, head], ['eth_blockNumber'], ['eth_chainId'], ['eth_getTransactionByHash', token.last.hash]])
+      assert((await sameAs(stale, client, ...question)).result, question[0]);
+  }
+  deepStrictEqual(await native.ask('getBlockNumber', 'group0', ''), Number(head));
+  await rejects(native.ask('getTransactionReceipt', 'group0', '', unknown), { code: 10109 });
+
+  // One upstream that is current is enough.
+  upstream.change = (request, forward) => (asksFor('block')(request) ? post(stale, JSON.stringify({ ...request, params: request.params.with(1, head) })).then(({ text }) => JSON.parse(text)) : forward(request));
+  deepStrictEqual(await light.ask('eth_getBalance', alice.address, 'latest'), await rpc(stale, 'eth_getBalance', alice.address, head));
+}
+
 async function run(chain) {
   chain.start();
   const node = chain.web3(0), dir = ['--dir', join(chain.dir, 'light')];
@@ -255,6 +296,7 @@ async function run(chain) {
   await checkPages(chain, proxy);
   await checkLies(chain, proxy, token);
   await checkSm(chain);
+  await checkStaleUpstreams(chain, token);
 }
 
 await accept('light', { args: ['--group', 'group0', '--group', 'group1:sm'] }, async chain => {

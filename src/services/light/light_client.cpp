@@ -2,8 +2,11 @@
 // Copyright the Hanse authors
 #include "services/light/light_client.hpp"
 
+#include <limits>
+
 #include "access/rpc/fisco/errors.hpp"
 #include "access/rpc/jsonrpc.hpp"
+#include "base/metrics.hpp"
 #include "net/http/http_server.hpp"
 #include "node/runtime/client_jobs.hpp"
 #include "services/light/methods.hpp"
@@ -32,6 +35,35 @@ rpc::Outcome dispatch(const Context& context, std::string_view name, rpc::Params
                      fmt::format("the light client cannot verify {:.80}; send this request to a node", name));
 }
 
+net::HttpResponse health_page(const HeadStatus& head) {
+  const std::string age = head.age ? fmt::format("{} ms ago", head.age->count()) : "never";
+  return {.status = head.error ? 503 : 200,
+          .content_type = "text/plain; charset=utf-8",
+          .body = fmt::format("{}\nblock {}, last confirmed: {}\n", head.error ? head.error->text : "ok", head.number,
+                              age)};
+}
+
+net::HttpResponse metrics_page(const HeadStatus& head) {
+  Registry registry;
+  registry.gauge("hanse_light_block_number", "Newest block that the light client has verified.")
+      .set(static_cast<double>(head.number));
+  registry.gauge("hanse_light_is_current", "1 if an upstream confirms that no later block exists.")
+      .set(head.error ? 0 : 1);
+  registry
+      .gauge("hanse_light_head_age_seconds", "Time since an upstream last confirmed the head; infinite if none has.")
+      .set(head.age ? std::chrono::duration<double>(*head.age).count() : std::numeric_limits<double>::infinity());
+  return {.content_type = "text/plain; version=0.0.4", .body = registry.render()};
+}
+
+using Page = net::HttpResponse (*)(const HeadStatus&);
+
+// Returns null unless the request is for a monitoring page.
+Page find_page(const net::HttpRequest& request) {
+  const std::string path = request.method == "GET" ? request.target.substr(0, request.target.find('?')) : "";
+  if (path == "/metrics") return metrics_page;
+  return path == "/readyz" ? health_page : nullptr;
+}
+
 }  // namespace
 
 // Members are destroyed in dependency order: the server, the jobs, the upstreams, then the I/O pool.
@@ -47,7 +79,8 @@ struct LightClient::Impl {
 
 void LightClient::Impl::handle(net::HttpRequest request, net::HttpReply reply) {
   if (request.method == "OPTIONS") return reply({.status = 204, .content_type = "", .fields = {kAnyHeaders}});
-  if (request.method != "POST")
+  const Page page = find_page(request);
+  if (page == nullptr && request.method != "POST")
     return reply({.status = 405,
                   .content_type = "text/plain",
                   .fields = {{"Allow", "POST, OPTIONS"}},
@@ -62,12 +95,13 @@ void LightClient::Impl::handle(net::HttpRequest request, net::HttpReply reply) {
   io.at(0).after(kRequestTimeMax, [watched = std::weak_ptr(is_late)] {
     if (const auto flag = watched.lock()) *flag = true;
   });
-  jobs.post([this, weight, is_late, body = std::move(request.body), reply = std::move(reply)]() mutable {
+  jobs.post([this, page, weight, is_late, body = std::move(request.body), reply = std::move(reply)]() mutable {
     const Context context{*chain, *is_late};
     const rpc::JsonRpc rpc(
         {.batch_count_max = kBatchCountMax},
         [&](std::string_view name, rpc::Params& params, rpc::Reply done) { done(dispatch(context, name, params)); });
-    rpc.handle(body, [&](std::string answer) { reply({.body = std::move(answer)}); });
+    if (page != nullptr) reply(page(chain->head_status()));
+    else rpc.handle(body, [&](std::string answer) { reply({.body = std::move(answer)}); });
     waiting_bytes -= weight;
   });
 }

@@ -44,7 +44,7 @@ Response native_receipt(const Context& context, const Hash& hash) {
 Response native_block_number(const Context& context, Params& params) {
   check_group(context, params);
   if (!params.ok()) return params.refusal();
-  const auto block = TRY(context.chain.latest());
+  const auto block = TRY(context.chain.newest());
   return std::to_string(block->header.number);
 }
 

@@ -16,6 +16,7 @@ namespace hanse::light {
 namespace {
 
 constexpr std::size_t kHeadersKept = 512, kBodiesKept = 4;
+constexpr std::chrono::seconds kCurrentNodeLagMax{10};
 constexpr std::string_view kBlockSubject = R"({"kind":"block"})", kLatest = R"("latest")";
 
 std::string number_param(BlockNumber number) {
@@ -96,7 +97,10 @@ Epoch ProvenChain::present_epoch() {
 }
 
 void ProvenChain::keep(const BlockPtr& block) {
-  if (block->header.number > head_->header.number) head_ = block;
+  if (block->header.number > head_->header.number) {
+    head_ = block;
+    head_verified_at_ = std::chrono::steady_clock::now();
+  }
   headers_.emplace(block->header.number, block);
   if (headers_.size() > kHeadersKept) headers_.erase(headers_.begin());
 }
@@ -154,8 +158,22 @@ Result<BlockPtr> ProvenChain::fetch_block(Upstream& upstream, std::string_view b
   return certify(TRY(fetch_proof(upstream, kBlockSubject, block)));
 }
 
+// A stale node refuses to name its latest block, but one of release 0.4.0 does not.
+Result<void> ProvenChain::confirm_head(Upstream& upstream, BlockNumber shown,
+                                       std::chrono::steady_clock::time_point asked_at) {
+  const std::scoped_lock lock(mutex_);
+  if (shown < head_->header.number && head_verified_at_ < asked_at) {
+    const Error behind{Code::not_current, fmt::format("its latest block is {}, but block {} is already verified", shown,
+                                                      head_->header.number)};
+    if (asked_at - head_verified_at_ > kCurrentNodeLagMax) return std::unexpected(behind);
+    upstream.report(behind);
+  }
+  confirmed_at_ = std::max(confirmed_at_.value_or(asked_at), asked_at);
+  return {};
+}
+
 Result<BlockPtr> ProvenChain::latest() {
-  const BlockNumber known = head()->header.number;
+  const auto asked_at = std::chrono::steady_clock::now();
   const auto head_of = [&](Upstream& upstream, const rpc::Outcome& outcome) -> Result<BlockPtr> {
     if (outcome) return certify(TRY(parse(*outcome)));
     const Error error = error_of(outcome.error());
@@ -170,12 +188,32 @@ Result<BlockPtr> ProvenChain::latest() {
         if (!shown)
           return fail(shown.error().code == Code::not_found ? Code::refused : shown.error().code, "{}",
                       shown.error().text);
-        if (const BlockNumber number = (*shown)->header.number; number < known)
-          upstream.report({Code::older_data,
-                           fmt::format("its latest block is {}, but block {} is already verified", number, known)});
-        return {};
+        return confirm_head(upstream, (*shown)->header.number, asked_at);
       }));
   return head();
+}
+
+Result<BlockPtr> ProvenChain::newest() {
+  if (auto block = latest(); block || block.error().code != Code::not_current) return block;
+  const std::string group_params = JsonWriter().begin_array().text(first_config().group_id).text("").end_array().take();
+  const Request request = is_native_ ? Request{"getBlockNumber", group_params} : Request{"eth_blockNumber", "[]"};
+  TRY(upstreams_.query_all(request, [&](Upstream& upstream, const rpc::Outcome& outcome) -> Result<void> {
+    if (!outcome) return std::unexpected(error_of(outcome.error()));
+    const BlockNumber number = TRY(read_block_number(*outcome));
+    if (number > head()->header.number) TRY(fetch_block(upstream, number_param(number)));
+    return {};
+  }));
+  return head();
+}
+
+HeadStatus ProvenChain::head_status() {
+  const auto block = latest();
+  const std::scoped_lock lock(mutex_);
+  HeadStatus status{.number = head_->header.number};
+  if (!block) status.error = block.error();
+  if (confirmed_at_)
+    status.age = std::chrono::floor<std::chrono::milliseconds>(std::chrono::steady_clock::now() - *confirmed_at_);
+  return status;
 }
 
 Result<BlockPtr> ProvenChain::block(const port::BlockRef& wanted) {
@@ -187,9 +225,10 @@ Result<BlockPtr> ProvenChain::block(const port::BlockRef& wanted) {
 Result<BlockPtr> ProvenChain::block_by_number(BlockNumber number) {
   if (number == genesis_.number()) return genesis_block_;
   if (number > head()->header.number) {
-    auto newest = TRY(latest());
-    if (number > newest->header.number)
-      return fail(Code::not_found, "no upstream has block {}; the latest is {}", number, newest->header.number);
+    const auto last = latest();
+    if (!last && last.error().code != Code::not_current) return pass(last);  // A stale upstream may have the block.
+    if (last && number > (*last)->header.number)
+      return fail(Code::not_found, "no upstream has block {}; the latest is {}", number, (*last)->header.number);
   }
   {
     const std::lock_guard lock(mutex_);

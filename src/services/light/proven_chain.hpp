@@ -27,6 +27,13 @@ struct AccountProof {
   proof::ProvenAccount proven;
 };
 
+struct HeadStatus {
+  BlockNumber number = 0;
+  std::optional<Error> error;  // why no upstream confirms now that the head is the latest block
+  // The time since an upstream last did. An upstream's own knowledge is up to ten seconds older.
+  std::optional<std::chrono::milliseconds> age;
+};
+
 class ProvenChain {
  public:
   // `is_native`: the upstreams are native ports.
@@ -39,7 +46,11 @@ class ProvenChain {
   const Upstreams& upstreams() const { return upstreams_; }
   bool is_native() const { return is_native_; }
 
-  Result<BlockPtr> latest();                             // Queries all upstreams.
+  // These two query all upstreams. latest() fails with not_current if those that respond are stale. newest() then
+  // returns the newest block that they have.
+  Result<BlockPtr> latest();
+  Result<BlockPtr> newest();
+  HeadStatus head_status();                              // Calls latest().
   Result<BlockPtr> block(const port::BlockRef& wanted);  // Fails with not_found if no upstream has it.
   Result<GroupConfig> config_after(const Block& block);
 
@@ -64,6 +75,7 @@ class ProvenChain {
   Result<Body> fetch_native_body(Upstream& upstream, const Block& block);
   void keep(const BlockPtr& block);  // Requires mutex_.
   BlockPtr head();
+  Result<void> confirm_head(Upstream& upstream, BlockNumber shown, std::chrono::steady_clock::time_point asked_at);
   Epoch present_epoch();
 
   const Genesis genesis_;
@@ -78,6 +90,8 @@ class ProvenChain {
   Epochs epochs_;
   std::unique_ptr<EpochFile> file_;  // Null if epochs are not cached on disk.
   BlockPtr head_;
+  std::chrono::steady_clock::time_point head_verified_at_ = std::chrono::steady_clock::now();
+  std::optional<std::chrono::steady_clock::time_point> confirmed_at_;
   std::map<BlockNumber, BlockPtr> headers_;                          // the newest few that were certified
   std::deque<std::pair<Hash, std::shared_ptr<const Body>>> bodies_;  // the last few that were asked for
 };

@@ -4,6 +4,7 @@
 
 #include "computing/executor/calls/call.hpp"
 #include "computing/executor/calls/overridden_state.hpp"
+#include "protocol/transactions/any_sender.hpp"
 #include "services/light/proven_state.hpp"
 
 namespace hanse::light {
@@ -18,13 +19,17 @@ TimeMs wall_ms() {
       .count();
 }
 
-executor::BlockContext context_after(const Block& block, const GroupConfig& config, bool in_next_block) {
+// As on a node, a call at `latest` sees the present time, unless the chain is a development chain.
+executor::BlockContext context_after(const Block& block, const GroupConfig& config, const port::CallContract& call) {
+  const bool in_next_block = call.in_next_block;
+  const bool is_now =
+      in_next_block || (std::holds_alternative<std::monostate>(call.at) && !config.features.has(kAnySender));
   const BlockHeader& header = block.header;
   executor::BlockContext context{.config = &config};
   context.head.epoch = config.epoch;
   context.head.proposer = static_cast<NodeIndex>(header.sealer);
   context.head.number = header.number + (in_next_block ? 1 : 0);
-  context.head.time_ms = in_next_block ? std::max(header.timestamp_ms, wall_ms()) : header.timestamp_ms;
+  context.head.time_ms = is_now ? std::max(header.timestamp_ms, wall_ms()) : header.timestamp_ms;
   context.parent_header = in_next_block ? block.hash : header.parent_hash;
   context.is_over = !in_next_block;
   return context;
@@ -41,7 +46,7 @@ Result<CallReply> run_after(ProvenChain& chain, const BlockPtr& block, const por
                 config.web3_chain_id);
   const ProvenState proven(chain, block, is_late);
   std::optional<Error> unread;
-  executor::BlockContext context = context_after(*block, config, call.in_next_block);
+  executor::BlockContext context = context_after(*block, config, call);
   context.discarded = &is_late;
   context.block_hash = [&](BlockNumber number) {
     const auto hash = unread ? Hash() : proven.block_hash(number);

@@ -91,6 +91,8 @@ Error error_of(const rpc::RpcError& refusal) {
   for (const proof::NamedCause& one : proof::kNamedCauses)
     if (is_named ? one.name == name : error.text.contains(one.wording)) error.cause = one.cause;
   if (error.cause == Cause::unknown_hash) error.code = Code::not_found;
+  if (refusal.code == rpc::kNotCurrent || refusal.code == std::to_underlying(Code::not_current))
+    error.code = Code::not_current;
   if (error.cause != Cause::too_many_epochs) return error;
   if (is_named) {
     std::ignore = data.root["block"].get(error.block_number);
@@ -106,6 +108,14 @@ Result<Bytes> read_hex(std::string_view result) {
   AnswerReader reader(result);
   Bytes bytes = reader.bytes(reader.root);
   return reader.finish(std::move(bytes), "a hex string");
+}
+
+Result<BlockNumber> read_block_number(std::string_view result) {
+  AnswerReader reader(result);
+  std::uint64_t number = 0;
+  if (reader.root.get(number) != simdjson::SUCCESS) number = reader.quantity(reader.root);
+  reader.require(std::in_range<BlockNumber>(number));
+  return reader.finish(static_cast<BlockNumber>(number), "a block number");
 }
 
 Result<std::vector<Hash>> read_transaction_hashes(std::string_view block) {

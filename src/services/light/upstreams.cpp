@@ -153,7 +153,8 @@ void Upstream::report(const Error& error) {
     return;
   }
   if (error.code == Code::refused) return log_.info("upstream {} rejected a request: {}", name(), error.text);
-  if (error.code == Code::older_data) return log_.warn("upstream {} is behind: {}", name(), error.text);
+  if (error.code == Code::older_data || error.code == Code::not_current)
+    return log_.warn("upstream {} is behind: {}", name(), error.text);
   const bool is_down =
       error.code == Code::timeout || error.code == Code::unreachable || error.code == Code::rate_limited;
   log_.warn("upstream {} {}: {}", name(), is_down ? "is not responding" : "sent an invalid response", error.text);
@@ -235,6 +236,7 @@ Error Upstreams::summary_of(std::span<const Error> errors) {
   Error summary{Code::unreachable, "no upstream returned a valid response"};
   for (const Error& error : errors) {
     if (error.code == Code::not_found) summary.code = error.code;
+    if (error.code == Code::not_current && summary.code != Code::not_found) summary.code = error.code;
     summary.text += "; " + error.text;
   }
   return summary;

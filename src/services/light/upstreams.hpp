@@ -60,8 +60,9 @@ class Upstreams {
   // Errors: those of Endpoint::open().
   static Result<Upstreams> of(net::IoPool& io, std::span<const net::ServerUrl> urls, const Log& log);
 
-  // Tries the upstreams in order and returns the first success. Errors: not_found if any upstream reported that;
-  // otherwise unreachable, with each upstream's reason.
+  // Tries the upstreams in order and returns the first success. Errors: not_found if any upstream reported that,
+  // which a stale node never does; otherwise not_current if any upstream is stale, or unreachable; with each upstream's
+  // reason.
   template <class T>
   Result<T> first(const std::function<Result<T>(Upstream&)>& attempt) const {
     std::vector<Error> errors;

@@ -29,7 +29,7 @@ Response client_version(const Context&, Params&) {
 }
 
 Response from_config(const Context& context, std::string (*write)(const GroupConfig&)) {
-  const auto block = TRY(context.chain.latest());
+  const auto block = TRY(context.chain.newest());
   return write(TRY(context.chain.config_after(*block)));
 }
 
@@ -49,8 +49,20 @@ Response gas_price(const Context& context, Params&) {
 
 Response base_fee(const Context&, Params&) { return R"("0x0")"; }
 
+Response syncing(const Context& context, Params&) {
+  const HeadStatus head = context.chain.head_status();
+  if (!head.error) return "false";
+  JsonWriter json;
+  json.begin_object();
+  for (const char* key : {"startingBlock", "currentBlock", "highestBlock"})
+    json.key(key).quantity(static_cast<std::uint64_t>(head.number));
+  if (head.age) json.key("headAgeMs").quantity(static_cast<std::uint64_t>(head.age->count()));
+  else json.key("headAgeMs").null();
+  return json.end_object().take();
+}
+
 Response block_number(const Context& context, Params&) {
-  const auto block = TRY(context.chain.latest());
+  const auto block = TRY(context.chain.newest());
   return JsonWriter().quantity(static_cast<std::uint64_t>(block->header.number)).take();
 }
 
@@ -63,7 +75,7 @@ Response fee_history(const Context& context, Params& params) {
   const auto block = TRY(context.chain.block(newest));
   if (block->old_chain_id)
     return fail(Code::not_supported, "the light client has no fee history for imported blocks; ask a node");
-  const auto latest = TRY(context.chain.latest());
+  const auto latest = TRY(context.chain.newest());
   const auto config = TRY(context.chain.config_after(*latest));
   const BlockHeader& header = block->header;
   const double ratio = static_cast<double>(header.gas_used) / static_cast<double>(block->config.block_gas_limit);
@@ -244,6 +256,7 @@ constexpr Method kWeb3Methods[] = {
     {"eth_chainId", chain_id},
     {"net_version", net_version},
     {"eth_blockNumber", block_number},
+    {"eth_syncing", syncing},
     {"eth_gasPrice", gas_price},
     {"eth_maxPriorityFeePerGas", gas_price},
     {"eth_baseFee", base_fee},
