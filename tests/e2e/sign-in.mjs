@@ -67,6 +67,7 @@ await withChain({ nodes: 1, args: ['--console', 'none'] }, chain => withProvider
   await scenario('OIDC rejects a wrong state, code or nonce', () => byApi.oidcRejections(world));
   await scenario('an external user cannot become a local user', () => byApi.localNamesStayLocal(world));
   await scenario('sessions end on request and with their settings, but not with a faulty file', () => byApi.sessionsEnd(world));
+  await scenario('a disabled user loses the session, and changed groups change the role', () => byApi.disabledUsersLoseTheirSessions(world));
   await scenario('the Web3 port reads the longest token', () => byApi.longTokensReachTheNode(world));
   await scenario('the console sends a transaction only if the audit log records it', () => byApi.sendingNeedsTheAuditLog(world));
   await scenario('untrusted certificates and wrong secrets are reported', () => byApi.misconfiguredProviders(world));

@@ -223,6 +223,7 @@ void Console::reload() {
   if (path.empty()) return;
   if (const auto loaded = impl_->load_sign_in()) impl_->node.log.info("reloaded {}", path);
   else impl_->node.log.error("cannot reload the sign-in settings, keeping the current ones: {}", loaded.error().text);
+  impl_->sign_in.confirm_soon();
 }
 
 Result<std::shared_ptr<const net::TlsContext>> Console::read_tls() const { return tls_of(impl_->node.config); }

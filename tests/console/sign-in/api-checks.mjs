@@ -59,6 +59,7 @@ async function bindWithoutPassword(port, dn) {
 export async function ldapRoles(world) {
   const { slapd, reconfigure } = world;
   for (const ldap of [{ url: slapd.plainUrl, group_base: GROUPS }, { url: slapd.plainUrl, start_tls: false }, {}]) {
+    await endAllSessions(world);
     await reconfigure({ ldap });
     const logged = slapd.log().length;
     assert.equal(await identity(world, await byLdap(world, 'ADA', ldapPassword('ada'))), 'ldap:ada: admin');
@@ -151,6 +152,33 @@ export async function sessionsEnd(world) {
   assert.equal(await identity(world, olga), 'oidc:u-1001 (olga): admin');
 }
 
+// The node asks the providers about every session, which the checks that count requests must not see.
+export async function endAllSessions({ url, owner }) {
+  for (const name of new Set((await api(url, 'external-users', {}, owner)).map(user => user.name))) await ask(url, 'end-sessions', { name }, owner);
+}
+
+// Olga and Otto have refresh tokens, which work only once. The others are confirmed through UserInfo.
+export async function disabledUsersLoseTheirSessions(world) {
+  const { oidc, slapd, reconfigure } = world;
+  await endAllSessions(world);
+  const logins = [await byLdap(world, 'leaver'), await byLdap(world, 'vera')];
+  for (const name of ['olga', 'otto', 'oona', 'okko']) logins.push(await byOidc(world, name));
+  async function expectRoles(...expected) {
+    await reconfigure();
+    await until(`the roles are ${expected}`, 30_000, async () => {
+      assert.deepEqual(await Promise.all(logins.map(async login => (await identity(world, login)).split(': ').at(-1))), expected);
+      return true;
+    });
+  }
+  oidc.changed['u-1002'] = { groups: ['staff'] };
+  oidc.changed['u-1007'] = { groups: ['operators'] };
+  await expectRoles('viewer', 'viewer', 'admin', 'viewer', 'viewer', 'admin');
+  slapd.modify('leaver', 'add: objectClass', 'objectClass: extensibleObject', '-', 'add: userAccountControl', 'userAccountControl: 514');
+  Object.assign(oidc.changed, { 'u-1001': null, 'u-1002': {}, 'u-1003': null, 'u-1007': { groups: [] } });
+  await expectRoles('none', 'viewer', 'none', 'developer', 'none', 'none');
+  for (const subject of Object.keys(oidc.changed)) delete oidc.changed[subject];
+}
+
 export async function longTokensReachTheNode({ web3 }) {
   const { status, text } = await send(web3, { body: '{}', headers: bearer(`a.${'b'.repeat(32_000)}.c`) });
   assert.equal(status, 401, text);
@@ -173,6 +201,7 @@ export async function sendingNeedsTheAuditLog({ url, owner, folder }) {
 }
 
 export async function misconfiguredProviders(world) {
+  await endAllSessions(world);
   const { slapd, tls, reconfigure } = world, logged = slapd.log().length;
   const otherName = slapd.tlsUrl.replace('127.0.0.1', '[::ffff:127.0.0.1]'); // The certificate does not have this name.
   for (const ldap of [{ ca: tls.otherCa }, { ca: tls.otherCa, url: slapd.plainUrl }, { ca: '' }, { url: otherName }]) {

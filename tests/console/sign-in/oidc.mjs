@@ -21,6 +21,7 @@ const ACCOUNTS = {
 };
 // Like Okta, the provider returns these claims only from its UserInfo endpoint.
 const USER_INFO = { 'u-1007': { groups: ['staff'] } };
+const WITH_REFRESH_TOKEN = ['u-1001', 'u-1002'];
 const LOGIN_PAGE = '<!doctype html><title>Provider</title><form method="post"><label>Account <input name="account"></label><button>Continue</button></form>';
 
 /** Sends one request on a new connection, and returns the status, headers and text of the response. */
@@ -30,18 +31,21 @@ export async function send(url, { body = undefined, ...options } = {}) {
   return { status: response.statusCode, headers: response.headers, text: Buffer.concat(await response.toArray()).toString() };
 }
 
-function createProvider(issuer, redirectUrls) {
+function createProvider(issuer, redirectUrls, changed) {
   const key = generateKeyPairSync('rsa', { modulusLength: 2048 }).privateKey.export({ format: 'jwk' });
   return new Provider(issuer, {
-    clients: [{ client_id: CLIENT_ID, client_secret: CLIENT_SECRET, redirect_uris: redirectUrls }],
+    clients: [{ client_id: CLIENT_ID, client_secret: CLIENT_SECRET, redirect_uris: redirectUrls, grant_types: ['authorization_code', 'refresh_token'] }],
     jwks: { keys: [key] },
     cookies: { keys: [randomBytes(32).toString('hex')] },
     pkce: { required: () => true },
     claims: { openid: ['sub'], profile: ['preferred_username', 'groups'] },
     conformIdTokenClaims: false,
     features: { devInteractions: { enabled: false } },
-    ttl: { AccessToken: 600, Grant: 600, IdToken: 600, Interaction: 600, Session: 600 },
-    findAccount: (_, sub) => ({ accountId: sub, claims: use => ({ sub, ...ACCOUNTS[sub], ...use === 'userinfo' && USER_INFO[sub] }) }),
+    ttl: { AccessToken: 600, Grant: 600, IdToken: 600, Interaction: 600, RefreshToken: 600, Session: 600 },
+    issueRefreshToken: (_, __, code) => WITH_REFRESH_TOKEN.includes(code.accountId),
+    rotateRefreshToken: true,
+    findAccount: (_, sub) => (changed[sub] === null ? undefined
+      : { accountId: sub, claims: use => ({ sub, ...ACCOUNTS[sub], ...use === 'userinfo' && USER_INFO[sub], ...changed[sub] }) }),
   });
 }
 
@@ -59,16 +63,18 @@ async function interact(provider, request, response) {
 }
 
 /**
- * Starts the provider. `issued` collects the codes and tokens that it hands out.
+ * Starts the provider. `issued` collects the codes and tokens that it hands out. `changed` replaces claims by subject,
+ * and null there disables the account.
  * @param {{ca: string, certificate: string, key: string}} tls
  * @param {string[]} redirectUrls
  */
 export async function startOidcProvider(tls, redirectUrls) {
   const server = https.createServer({ cert: readFileSync(tls.certificate), key: readFileSync(tls.key) });
   await once(server.listen(0, '127.0.0.1'), 'listening');
-  const issuer = `https://127.0.0.1:${server.address().port}`, provider = createProvider(issuer, redirectUrls), handle = provider.callback(), issued = [];
+  const changed = {};
+  const issuer = `https://127.0.0.1:${server.address().port}`, provider = createProvider(issuer, redirectUrls, changed), handle = provider.callback(), issued = [];
   provider.on('authorization_code.saved', code => issued.push(code.jti));
-  provider.on('grant.success', ({ body }) => issued.push(body.id_token, body.access_token));
+  provider.on('grant.success', ({ body }) => issued.push(...[body.id_token, body.access_token, body.refresh_token].filter(Boolean)));
   server.on('request', (request, response) => (request.url.startsWith('/interaction/') ? interact(provider, request, response) : handle(request, response)));
 
   /** Logs in without a browser, and returns the parameters with which the provider redirects to the console. */
@@ -88,5 +94,5 @@ export async function startOidcProvider(tls, redirectUrls) {
     server.close();
     server.closeAllConnections();
   }
-  return { issuer, issued, authorise, stop };
+  return { issuer, issued, changed, authorise, stop };
 }

@@ -11,7 +11,7 @@ export const SERVICE_DN = 'cn=hanse,dc=example', SERVICE_PASSWORD = 'service pä
 export const PEOPLE = 'ou=people,dc=example', GROUPS = 'ou=groups,dc=example';
 export const ldapPassword = uid => `ldap pässword of ${uid}`;
 export const dnOf = uid => `cn=${uid}\\, Test,${PEOPLE}`;
-const MEMBERS = { 'admins': ['ada'], 'Developers\\, EMEA': ['dev', 'ada'], 'staff': ['vera', 'dev', 'ada', 'twin', 'o(hara)*'], 'visitors': ['nora'] };
+const MEMBERS = { 'admins': ['ada'], 'Developers\\, EMEA': ['dev', 'ada'], 'staff': ['vera', 'dev', 'ada', 'twin', 'o(hara)*', 'leaver'], 'visitors': ['nora'] };
 
 // Like an Active Directory user, Paula belongs only to her primary group, which does not list her.
 const DOMAIN_USERS = 'cn=Domain Users,dc=example', DOMAIN_SID = '010500000000000515000000a1b2c3d4002a28295c000000';
@@ -42,6 +42,7 @@ function ldif(referral) {
 const configuration = (prefix, directory, tls) => `${['core', 'cosine', 'inetorgperson'].map(name => `include ${prefix}/etc/ldap/schema/${name}.schema`).join('\n')}
 attributetype ( 1.2.840.113556.1.4.146 NAME 'objectSid' EQUALITY octetStringMatch SYNTAX 1.3.6.1.4.1.1466.115.121.1.40 )
 attributetype ( 1.2.840.113556.1.4.98 NAME 'primaryGroupID' SYNTAX 1.3.6.1.4.1.1466.115.121.1.27 )
+attributetype ( 1.2.840.113556.1.4.8 NAME 'userAccountControl' SYNTAX 1.3.6.1.4.1.1466.115.121.1.27 )
 modulepath ${prefix}/usr/lib/ldap
 moduleload back_mdb.so
 moduleload memberof.so
@@ -79,9 +80,11 @@ export async function startSlapd(directory, tls, referral) {
   let log = '';
   child.stderr.on('data', text => { log += text; });
   await until('slapd starts', 30_000, () => log.includes('slapd starting') || Promise.reject(new Error(log)));
+  // slapd reads its database for each request, so an offline tool can change it.
+  const modify = (uid, ...lines) => execFileSync(program, ['-T', 'modify', '-f', file], { env, input: `dn: ${dnOf(uid)}\nchangetype: modify\n${lines.join('\n')}\n` });
   async function stop() {
     child.kill('SIGKILL');
     await ended;
   }
-  return { port, plainUrl, tlsUrl, log: () => log, stop };
+  return { port, plainUrl, tlsUrl, log: () => log, modify, stop };
 }

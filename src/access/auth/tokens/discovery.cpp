@@ -15,9 +15,10 @@ namespace {
 
 constexpr std::size_t kProviderUrlBytesMax = 2048;
 
-Result<std::string> get_from_provider(std::string_view url, const FetchOptions& options,
-                                      std::vector<std::string> headers = {
-                                          "Accept: application/json, application/jwk-set+json"}) {
+Result<std::string> get_from_provider(
+    std::string_view url, const FetchOptions& options,
+    std::vector<std::string> headers = {"Accept: application/json, application/jwk-set+json"},
+    Code denied = Code::unreachable) {
   TRY(check_provider_url(url));
   const std::string_view shown = url.substr(0, url.find('?'));  // A query might contain a secret.
   auto response = transfer({.url = std::string(url),
@@ -30,8 +31,8 @@ Result<std::string> get_from_provider(std::string_view url, const FetchOptions& 
                            options.stop);
   if (!response) return fail(response.error().error, "{}: {}", shown, response.error().error.text);
   if (response->status != 200) {
-    return fail(Code::unreachable, "{} returned HTTP status {}{}", shown, response->status,
-                response->status / 100 == 3 ? "; redirects are not followed" : "");
+    return fail(response->status == 401 ? denied : Code::unreachable, "{} returned HTTP status {}{}", shown,
+                response->status, response->status / 100 == 3 ? "; redirects are not followed" : "");
   }
   if (response->is_truncated) return fail(Code::too_large, "{} returned more than 1 MiB", shown);
   return std::move(response->body);
@@ -91,8 +92,8 @@ Result<ProviderMetadata> discover_provider(std::string_view issuer, const FetchO
 Result<std::string> fetch_user_info(std::string_view url, std::string_view access_token, const FetchOptions& options) {
   if (access_token.empty() || std::ranges::any_of(access_token, [](char c) { return c <= ' ' || c > '~'; }))
     return fail(Code::bad_encoding, "the provider returned no usable access token");
-  return get_from_provider(url, options,
-                           {"Accept: application/json", fmt::format("Authorization: Bearer {}", access_token)});
+  return get_from_provider(
+      url, options, {"Accept: application/json", fmt::format("Authorization: Bearer {}", access_token)}, Code::refused);
 }
 
 Result<KeySet> fetch_key_set(std::string_view url, const FetchOptions& options) {

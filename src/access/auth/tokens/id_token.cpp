@@ -18,7 +18,7 @@ Result<IdToken> verify_id_token(std::string_view token, const KeySet& keys, cons
   const bool needs_party = claims["azp"].exists() || claims["aud"].elements().size() > 1;
   if (needs_party && claims["azp"].string() != rules.client_id)
     return fail(Code::refused, "the token was issued to another client (azp)");
-  if (rules.nonce.empty() || claims["nonce"].string() != rules.nonce)
+  if (!rules.is_refreshed && (rules.nonce.empty() || claims["nonce"].string() != rules.nonce))
     return fail(Code::refused, "the token's nonce does not belong to this sign-in");
 
   const bool is_elsewhere = claims["_claim_names"][rules.groups_claim].exists() ||

@@ -18,6 +18,7 @@ struct IdTokenRules {
   std::string nonce;      // The value that the authorisation request carried. It must not be empty.
   // Claim names, or paths such as `realm_access.roles`. An empty name reads nothing.
   std::string name_claim = {}, groups_claim = {};
+  bool is_refreshed = false;  // The token came with a refreshed access token, so it needs no nonce (section 12.2).
 };
 
 struct IdToken {

@@ -4,13 +4,16 @@
 
 #include <algorithm>
 
-#include "server/console/sign_in/ldap_connection.hpp"
+#include "base/lower_case.hpp"
+#include "base/parse_int.hpp"
 #include "server/console/sign_in/ldap_text.hpp"
 
 namespace hanse::console {
 namespace {
 
 constexpr char kMemberOf[] = "memberOf", kObjectSid[] = "objectSid", kPrimaryGroupId[] = "primaryGroupID";
+constexpr char kAccountControl[] = "userAccountControl", kAccountExpires[] = "accountExpires";
+constexpr char kLockedTime[] = "pwdAccountLockedTime", kAccountLock[] = "nsAccountLock";
 constexpr std::string_view kMatchingRuleInChain = "1.2.840.113556.1.4.1941";  // It follows nested groups.
 constexpr int kLdapGroupsMax = 5'000;
 
@@ -60,22 +63,17 @@ Result<void> add_primary_group(LdapConnection& connection, const LdapSettings& s
   return {};
 }
 
-}  // namespace
-
-Result<ExternalUser> authenticate_with_ldap(const LdapSettings& settings, const std::string& name,
-                                            const std::string& password,
-                                            const std::function<Result<void>(const std::string& dn)>& before_bind,
-                                            const std::stop_token& stop) {
-  if (name.empty() || password.empty()) return fail(Code::refused, "the username or the password is empty");
-  auto connection = TRY(connect_to_any_server(settings, stop));
+Result<LdapEntry> find_user_entry(LdapConnection& connection, const LdapSettings& settings, const std::string& name) {
   auto entries = TRY(connection.search(settings.user_base, fill_ldap_filter(settings.user_filter, name, ""),
-                                       {settings.name_attribute, kMemberOf, kObjectSid, kPrimaryGroupId}, 2));
+                                       {settings.name_attribute, kMemberOf, kObjectSid, kPrimaryGroupId,
+                                        kAccountControl, kAccountExpires, kLockedTime, kAccountLock},
+                                       2));
   if (entries.empty()) return fail(Code::refused, "no directory entry matches this username");
   if (entries.size() > 1) return fail(Code::refused, "several directory entries match this username");
-  LdapEntry& entry = entries.front();
-  TRY(before_bind(entry.dn));
-  TRY(connection.bind(entry.dn, password));
+  return std::move(entries.front());
+}
 
+Result<ExternalUser> read_ldap_user(LdapConnection& connection, const LdapSettings& settings, LdapEntry entry) {
   // The directory's spelling identifies the user, because many typed names match the same entry.
   const std::vector<std::string>& names = entry.values[settings.name_attribute];
   ExternalUser user{.display_name = names.empty() ? entry.dn : std::ranges::min(names), .origin = entry.dn};
@@ -89,6 +87,40 @@ Result<ExternalUser> authenticate_with_ldap(const LdapSettings& settings, const 
   TRY(add_primary_group(connection, settings, entry, user));
   for (std::string& group : user.groups) group = normalise_dn(group);
   return user;
+}
+
+}  // namespace
+
+bool is_disabled_account(const LdapEntry& entry, TimeMs now_ms) {
+  constexpr std::int64_t kAccountDisable = 2, kTicksPerMs = 10'000, kEpochSince1601Ms = 11'644'473'600'000;
+  const auto value = [&](const char* attribute) {
+    const auto found = entry.values.find(attribute);
+    return found == entry.values.end() || found->second.empty() ? std::string() : found->second.front();
+  };
+  const std::int64_t expires = parse_int<std::int64_t>(value(kAccountExpires)).value_or(0);
+  return (parse_int<std::int64_t>(value(kAccountControl)).value_or(0) & kAccountDisable) != 0 ||
+         (expires > 0 && expires / kTicksPerMs - kEpochSince1601Ms <= now_ms) || !value(kLockedTime).empty() ||
+         in_lower_case(value(kAccountLock)) == "true";
+}
+
+Result<ExternalUser> authenticate_with_ldap(const LdapSettings& settings, const std::string& name,
+                                            const std::string& password,
+                                            const std::function<Result<void>(const std::string& dn)>& before_bind,
+                                            const std::stop_token& stop) {
+  if (name.empty() || password.empty()) return fail(Code::refused, "the username or the password is empty");
+  auto connection = TRY(connect_to_any_server(settings, stop));
+  auto entry = TRY(find_user_entry(connection, settings, name));
+  TRY(before_bind(entry.dn));
+  TRY(connection.bind(entry.dn, password));
+  return read_ldap_user(connection, settings, std::move(entry));
+}
+
+Result<ExternalUser> confirm_with_ldap(const LdapSettings& settings, const std::string& name, TimeMs now_ms,
+                                       const std::stop_token& stop) {
+  auto connection = TRY(connect_to_any_server(settings, stop));
+  auto entry = TRY(find_user_entry(connection, settings, name));
+  if (is_disabled_account(entry, now_ms)) return fail(Code::refused, "the account is disabled, locked or expired");
+  return read_ldap_user(connection, settings, std::move(entry));
 }
 
 }  // namespace hanse::console

@@ -5,7 +5,9 @@
 
 #include <stop_token>
 
+#include "protocol/types.hpp"
 #include "server/console/sign_in/external_user.hpp"
+#include "server/console/sign_in/ldap_connection.hpp"
 #include "server/console/sign_in/settings.hpp"
 
 namespace hanse::console {
@@ -18,5 +20,14 @@ Result<ExternalUser> authenticate_with_ldap(const LdapSettings& settings, const 
                                             const std::string& password,
                                             const std::function<Result<void>(const std::string& dn)>& before_bind,
                                             const std::stop_token& stop);
+
+// Reads the user's entry again, without the password. Errors: refused if the entry is gone or is marked as disabled;
+// otherwise as above.
+Result<ExternalUser> confirm_with_ldap(const LdapSettings& settings, const std::string& name, TimeMs now_ms,
+                                       const std::stop_token& stop);
+
+// Returns true if the attributes mark an account as disabled, locked or expired in Active Directory, OpenLDAP or 389
+// DS.
+bool is_disabled_account(const LdapEntry& entry, TimeMs now_ms);
 
 }  // namespace hanse::console

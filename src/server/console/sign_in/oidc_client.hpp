@@ -11,6 +11,7 @@
 #include <stop_token>
 
 #include "access/auth/tokens/discovery.hpp"
+#include "access/auth/tokens/id_token.hpp"
 #include "os/transfer.hpp"
 #include "protocol/types.hpp"
 #include "server/console/sign_in/external_user.hpp"
@@ -39,10 +40,16 @@ TransferRequest token_request(const OidcSettings& settings, const auth::Provider
                               const std::string& code, const std::string& verifier);
 
 struct OidcTokens {
-  std::string id_token, access_token;
+  std::string id_token, access_token, refresh_token;
 };
-// Errors: refused (the code is invalid), unreachable. They quote only the OAuth error code.
-Result<OidcTokens> parse_token_response(const TransferResponse& response);
+// Errors: refused (the code or the refresh token is invalid), unreachable. They quote only the OAuth error code.
+Result<OidcTokens> parse_token_response(const TransferResponse& response, bool needs_id_token = true);
+
+// What the node keeps of a login, in order to ask the provider about the user again.
+struct OidcGrant {
+  OidcTokens tokens;
+  auth::IdToken claims;  // Those of the latest ID token, with the groups from UserInfo if the token has none.
+};
 
 class OidcClient {
  public:
@@ -51,11 +58,21 @@ class OidcClient {
   // These block on the provider. Any error but `refused` means that the provider is unavailable or misconfigured.
   // Returns the URL to which the browser must go.
   Result<std::string> start(const std::string& ticket, const std::stop_token& stop);
-  Result<ExternalUser> finish(const OidcResponse& response, TimeMs now_ms, const std::stop_token& stop);
+  Result<OidcGrant> finish(const OidcResponse& response, TimeMs now_ms, const std::stop_token& stop);
+  // Confirms that the user is still valid, by the refresh token or else by UserInfo. It updates `grant` even if it
+  // fails, because a refresh token may work only once.
+  Result<void> confirm(OidcGrant& grant, TimeMs now_ms, const std::stop_token& stop);
+
+  ExternalUser user_of(const OidcGrant& grant) const;
 
  private:
   auth::FetchOptions fetch_options(const std::stop_token& stop) const;
   Result<auth::ProviderMetadata> discover(const std::stop_token& stop);
+  // An empty `nonce` means that the token was refreshed.
+  Result<auth::IdToken> verify(const auth::ProviderMetadata& provider, const std::string& id_token,
+                               const std::string& nonce, TimeMs now_ms, const std::stop_token& stop) const;
+  Result<void> ask_user_info(const auth::ProviderMetadata& provider, OidcGrant& grant,
+                             const std::stop_token& stop) const;
 
   const OidcSettings settings_;
   const std::string key_;

@@ -8,6 +8,7 @@
 #include "crypto/suite.hpp"
 #include "crypto/tokens.hpp"
 #include "os/files.hpp"
+#include "server/console/node_context.hpp"
 #include "server/console/sign_in/ldap_connection.hpp"
 #include "server/console/sign_in/ldap_login.hpp"
 
@@ -15,7 +16,7 @@ namespace hanse::console {
 namespace {
 
 constexpr std::size_t kGroupsListedMax = 10;
-constexpr std::chrono::seconds kOutageLoggedEvery{10};
+constexpr std::chrono::seconds kOutageLoggedEvery{10}, kConfirmEvery{60};
 
 // Covers the settings that decide who a user is and which role they get, but not addresses, secrets or CAs.
 std::string fingerprint_of(const ProviderSettings& settings, Json identity) {
@@ -49,7 +50,13 @@ SignIn::SignIn(std::string path, Database& database, Log log, std::stop_token st
       database_(database),
       log_(std::move(log)),
       stop_(std::move(stop)),
-      providers_(std::make_shared<Providers>()) {}
+      providers_(std::make_shared<Providers>()) {
+  if (const auto deleted = database_.run("DELETE FROM external_sessions"); !deleted)
+    log_.warn("cannot delete ended sessions: {}", deleted.error().text);
+  if (path_.empty()) return;
+  for (const Fingerprint provider : {&Providers::oidc_fingerprint, &Providers::ldap_fingerprint})
+    threads_.emplace_back([this, provider](const std::stop_token& own_stop) { confirm_sessions(provider, own_stop); });
+}
 
 std::shared_ptr<const SignIn::Providers> SignIn::providers() const {
   const std::lock_guard lock(mutex_);
@@ -133,7 +140,8 @@ Error SignIn::report_outage(const ProviderSettings& settings, const Error& cause
 }
 
 Result<ExternalSession> SignIn::create_session(const ExternalUser& user, const ProviderSettings& settings,
-                                               const std::string& fingerprint, const LoginAttempt& attempt) {
+                                               const std::string& fingerprint, const LoginAttempt& attempt,
+                                               Confirm confirm) {
   const Role role = settings.role_of(user.groups);
   const auto namesakes = TRY(database_.run("SELECT name FROM users WHERE name = ?1", {user.name}));
   if (!namesakes.empty())
@@ -148,10 +156,62 @@ Result<ExternalSession> SignIn::create_session(const ExternalUser& user, const P
   attempt.note.detail = fmt::format("role: {}; account: {}", node::role_name(role), user.origin);
   ExternalSession created{random_token(), attempt.now_ms + TimeMs{60'000} * settings.session_minutes};
   TRY(database_.run("DELETE FROM external_sessions WHERE until_ms <= ?1", {attempt.now_ms}));
+  std::unique_lock lock(mutex_);
+  confirmations_[stored_token(created.token)] = {std::move(confirm), attempt.now_ms + kConfirmationLastsMs};
+  lock.unlock();
   TRY(database_.run("INSERT INTO external_sessions VALUES (?1, ?2, ?3, ?4, ?5, ?6)",
                     {stored_token(created.token), user.name, user.display_name, node::role_name(role), fingerprint,
                      created.until_ms}));
   return created;
+}
+
+Result<void> SignIn::confirm_session(const Providers& current, const ProviderSettings& settings, const Json& session) {
+  const std::string token = session.value("token", ""), name = session.value("name", "");
+  const TimeMs asked_ms = wall_ms();
+  std::unique_lock lock(mutex_);
+  const auto found = confirmations_.find(token);
+  const Confirmation last = found == confirmations_.end() ? Confirmation() : found->second;
+  lock.unlock();
+  const auto user = last.until_ms > asked_ms ? last.ask(current) : fail(Code::refused, "it was not confirmed in time");
+  if (!user && user.error().code != Code::refused) return std::unexpected(report_outage(settings, user.error()));
+  const Role role = user ? settings.role_of(user->groups) : Role::none;
+  if (role == Role::none) {
+    log_.info("ended a session of {}: {}", name, user ? "none of its groups has access" : user.error().text);
+    TRY(database_.run("DELETE FROM external_sessions WHERE token = ?1", {token}));
+    return {};
+  }
+  if (session.value("role", "") != node::role_name(role))
+    TRY(database_.run("UPDATE external_sessions SET role = ?1 WHERE token = ?2", {node::role_name(role), token}));
+  lock.lock();
+  confirmations_[token] = {last.ask, asked_ms + kConfirmationLastsMs};
+  return {};
+}
+
+void SignIn::confirm_sessions(Fingerprint provider, const std::stop_token& stop) {
+  for (std::uint64_t seen_count = 0; !stop.stop_requested();) {
+    std::unique_lock lock(mutex_);
+    confirm_requested_.wait_for(lock, stop, kConfirmEvery, [&] { return confirm_request_count_ != seen_count; });
+    seen_count = confirm_request_count_;
+    std::erase_if(confirmations_, [](const auto& one) { return one.second.until_ms <= wall_ms(); });
+    const auto current = providers_;
+    lock.unlock();
+    const auto& [oidc, ldap] = current->settings;
+    const bool is_oidc = provider == &Providers::oidc_fingerprint;
+    const auto sessions = database_.run("SELECT * FROM external_sessions WHERE fingerprint = ?1 AND until_ms > ?2",
+                                        {(*current).*provider, wall_ms()});
+    // An outage has been logged, and a session that is not confirmed ends by itself.
+    for (const Json& session : sessions.value_or(Json::array())) {
+      if (stop.stop_requested()) break;
+      if (is_oidc && oidc) std::ignore = confirm_session(*current, *oidc, session);
+      if (!is_oidc && ldap) std::ignore = confirm_session(*current, *ldap, session);
+    }
+  }
+}
+
+void SignIn::confirm_soon() {
+  const std::lock_guard lock(mutex_);
+  ++confirm_request_count_;
+  confirm_requested_.notify_all();
 }
 
 Result<ExternalSession> SignIn::log_in_with_ldap(const std::string& name, const std::string& password,
@@ -175,7 +235,13 @@ Result<ExternalSession> SignIn::log_in_with_ldap(const std::string& name, const 
     if (user.error().code == Code::refused) return fail(Code::refused, "incorrect username or password");
     return std::unexpected(report_outage(settings, user.error()));
   }
-  auto created = TRY(create_session(*user, settings, current->ldap_fingerprint, attempt));
+  const auto confirm = [this, name, dn = user->origin](const Providers& later) -> Result<ExternalUser> {
+    if (!later.settings.ldap) return not_configured("LDAP");
+    auto found = TRY(confirm_with_ldap(*later.settings.ldap, name, wall_ms(), stop_));
+    if (found.origin != dn) return fail(Code::refused, "the username now matches another entry");
+    return found;
+  };
+  auto created = TRY(create_session(*user, settings, current->ldap_fingerprint, attempt, confirm));
   lock.lock();
   ldap_throttle_.succeed(typed, attempt.address);
   ldap_throttle_.forget_name("entry " + user->origin);
@@ -199,20 +265,31 @@ Result<ExternalSession> SignIn::finish_oidc(const OidcResponse& response, const 
   std::unique_lock lock(mutex_);
   TRY(require_no_wait(oidc_throttle_.begin_name(attempt.address, attempt.now_ms)));
   lock.unlock();
-  const auto user = current->oidc->finish(response, attempt.now_ms, stop_);
-  if (!user) {
-    if (user.error().code == Code::refused) return pass(user);
-    attempt.note.detail = user.error().text;
-    return std::unexpected(report_outage(settings, user.error()));
+  const auto grant = current->oidc->finish(response, attempt.now_ms, stop_);
+  if (!grant) {
+    if (grant.error().code == Code::refused) return pass(grant);
+    attempt.note.detail = grant.error().text;
+    return std::unexpected(report_outage(settings, grant.error()));
   }
-  auto created = TRY(create_session(*user, settings, current->oidc_fingerprint, attempt));
+  // The copies of this function share the latest tokens.
+  const auto confirm = [this,
+                        kept = std::make_shared<OidcGrant>(*grant)](const Providers& later) -> Result<ExternalUser> {
+    TRY(later.oidc->confirm(*kept, wall_ms(), stop_));
+    return later.oidc->user_of(*kept);
+  };
+  auto created =
+      TRY(create_session(current->oidc->user_of(*grant), settings, current->oidc_fingerprint, attempt, confirm));
   lock.lock();
   oidc_throttle_.forget_name(attempt.address);
   return created;
 }
 
 Result<Visitor> SignIn::visitor_with(const std::string& token, TimeMs now_ms) const {
-  const auto current = providers();
+  std::unique_lock lock(mutex_);
+  const auto confirmation = confirmations_.find(stored_token(token));
+  if (confirmation == confirmations_.end() || confirmation->second.until_ms <= now_ms) return Visitor();
+  const auto current = providers_;
+  lock.unlock();
   const auto found = TRY(
       database_.run("SELECT * FROM external_sessions WHERE token = ?1 AND until_ms > ?2 AND fingerprint IN (?3, ?4)",
                     {stored_token(token), now_ms, current->oidc_fingerprint, current->ldap_fingerprint}));

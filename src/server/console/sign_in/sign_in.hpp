@@ -5,10 +5,15 @@
 // These sessions have a table of their own, so an external user is never looked up among the local users, and an older
 // release ignores them. A session records a fingerprint of the settings that granted its role, and ends when these
 // settings change. Each provider has its own login throttle, so that failures during an outage do not delay local
-// logins. Thread-safe.
+// logins.
+//
+// A session counts only while its provider has confirmed the user within kConfirmationLastsMs. One thread per provider
+// asks every minute. The tokens for that are kept only in memory, so a restart ends these sessions. Thread-safe.
 #pragma once
 
+#include <condition_variable>
 #include <stop_token>
+#include <thread>
 
 #include "server/console/audit_trail.hpp"
 #include "server/console/sign_in/oidc_client.hpp"
@@ -17,6 +22,8 @@
 namespace hanse::console {
 
 inline constexpr std::string_view kSignInRunbook = "docs/operate/single-sign-on.md#troubleshoot";
+
+inline constexpr TimeMs kConfirmationLastsMs = 300'000;
 
 // Returns true if the name has the prefix of an external user's name.
 bool is_external_name(std::string_view name);
@@ -45,6 +52,7 @@ class SignIn {
   // Reads the file, and returns whether the settings have changed. After an error, the earlier settings stay in force
   // and problem() returns the error's text. It does not contact the providers. Call it from one thread at a time.
   Result<bool> reload();
+  void confirm_soon();  // Has the providers confirm every session without waiting for the next minute.
   std::string problem() const;
   std::map<std::string, std::string> labels() const;  // By provider: `oidc` or `ldap`.
   std::string describe_roles() const;  // Lists each provider's groups and their roles, for the audit log.
@@ -69,10 +77,21 @@ class SignIn {
     std::unique_ptr<OidcClient> oidc;
   };
 
+  // Asks the provider about a session's user again. Only that provider's thread calls it.
+  using Confirm = std::function<Result<ExternalUser>(const Providers&)>;
+  struct Confirmation {
+    Confirm ask;
+    TimeMs until_ms = 0;
+  };
+  // Selects a provider.
+  using Fingerprint = std::string Providers::*;
+
   std::shared_ptr<const Providers> providers() const;
   Result<bool> load();
   Result<ExternalSession> create_session(const ExternalUser& user, const ProviderSettings& settings,
-                                         const std::string& fingerprint, const LoginAttempt& attempt);
+                                         const std::string& fingerprint, const LoginAttempt& attempt, Confirm confirm);
+  void confirm_sessions(Fingerprint provider, const std::stop_token& stop);
+  Result<void> confirm_session(const Providers& current, const ProviderSettings& settings, const Json& session);
   Error report_outage(const ProviderSettings& settings, const Error& cause);
 
   const std::string path_;
@@ -86,6 +105,10 @@ class SignIn {
   LoginThrottle ldap_throttle_, oidc_throttle_;
   std::string last_outage_;
   std::chrono::steady_clock::time_point last_outage_at_;
+  std::map<std::string, Confirmation> confirmations_;  // By stored token.
+  std::uint64_t confirm_request_count_ = 0;
+  std::condition_variable_any confirm_requested_;
+  std::vector<std::jthread> threads_;  // They end before the other members.
 };
 
 }  // namespace hanse::console

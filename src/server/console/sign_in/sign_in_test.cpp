@@ -234,6 +234,26 @@ TEST(SignIn, EndsASubjectsSessionsUnderAllItsNames) {
   }
 }
 
+TEST(LdapLogin, KnowsHowDirectoriesMarkADisabledAccount) {
+  constexpr TimeMs kYear2020Ms = 1'577'836'800'000;
+  const std::tuple<const char*, const char*, bool> cases[] = {
+      {"userAccountControl", "512", false},
+      {"userAccountControl", "514", true},
+      {"accountExpires", "0", false},
+      {"accountExpires", "9223372036854775807", false},
+      {"accountExpires", "132223104000010000", false},
+      {"accountExpires", "132223104000000000", true},
+      {"pwdAccountLockedTime", "000001010000Z", true},
+      {"nsAccountLock", "TRUE", true},
+      {"nsAccountLock", "false", false},
+  };
+  for (const auto& [attribute, value, is_disabled] : cases) {
+    LdapEntry entry;
+    entry.values[attribute] = {value};
+    EXPECT_EQ(is_disabled_account(entry, kYear2020Ms), is_disabled) << attribute << " " << value;
+  }
+}
+
 TEST(LdapText, FindsThePrimaryGroupInTheUsersDomain) {
   const std::string sid{1, 2, 0, 0, 0, 0, 0, 5, 21, 0, 0, 0, 0x50, 4, 0, 0};  // S-1-5-21-1104
   EXPECT_EQ(primary_group_filter(sid, "513"), R"((objectSid=\01\02\00\00\00\00\00\05\15\00\00\00\01\02\00\00))");
