@@ -5,6 +5,7 @@
 import assert from 'node:assert/strict';
 import { accept, accounts, rpc } from './harness/chain.mjs';
 import { signNative } from './history/native.mjs';
+import { chainId as changeChainId } from './payments/chain-id.mjs';
 
 const options = { nodes: 1, funded: false, hasOwnIds: true }, [payer, payee] = accounts;
 const sendWeb3 = async (url, chainId) =>
@@ -36,3 +37,6 @@ await accept('chain IDs, the first chain', options, async test => {
     assert.equal((await sendNative(liveIds.native)).status, 0);
   });
 });
+
+for (const withoutFeatures of [[], ['payment_ids']])
+  await accept(`chain IDs, pending payments ${withoutFeatures.length ? 'without' : 'with'} payment IDs`, { nodes: 1, funded: false, withoutFeatures }, changeChainId);

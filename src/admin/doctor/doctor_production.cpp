@@ -291,9 +291,7 @@ constexpr ProductionCheck kProductionChecks[] = {
     {"monitoring", check_monitoring, "set [rpc] console_port", false},
     {"backups", check_backups, "set [backup] directory, and let the node finish a backup"},
     {"features", check_features, "run `hanse proposal protect DIR`"},
-    {"chain-id", check_chain_id,
-     "let pending payments finish, run `hanse proposal new DIR setting web3_chain_id NUMBER`, and then update the "
-     "clients and restart the signers"},
+    {"chain-id", check_chain_id, "run `hanse proposal new DIR setting web3_chain_id NUMBER`, and update the clients"},
 };
 
 Result<Installation> load_installation(const std::string& folder, TimeMs now_ms) {

@@ -22,6 +22,7 @@ struct ModelChain {
   BlockNumber head() const { return std::ssize(blocks) - 1; }
   bool is_web3() const { return network.kind == TransactionKind::web3; }
   std::string slot_of(const Transaction& tx) const { return is_web3() ? std::to_string(tx.nonce) : tx.nonce_text; }
+  bool has_chain_id(const Transaction& tx) const { return !is_web3() || tx.chain_id == network.chain_id; }
   bool has_fault(std::uint64_t one_in) { return has_faults && prng.chance(1, one_in); }
 
   void execute(const Transaction& tx) {
@@ -38,6 +39,7 @@ struct ModelChain {
 
   void mine() {
     blocks.emplace_back();
+    std::erase_if(pool, [&](const auto& one) { return !has_chain_id(one.second); });
     std::uint64_t nonce = nonces.back();
     for (; is_web3() && pool.contains(std::to_string(nonce)); ++nonce) execute(pool.at(std::to_string(nonce)));
     for (const auto& [slot, tx] : pool)
@@ -50,6 +52,7 @@ struct ModelChain {
   void disturb() {
     if (has_fault(6)) mine();
     if (has_fault(25)) pool.clear();
+    if (has_fault(100)) network.chain_id = 1 + prng.below(3);
     if (has_fault(40)) is_frozen = !is_frozen;
     if (has_fault(150))
       for (int i = 0; i < 300; ++i) mine();
@@ -87,7 +90,10 @@ class ModelNode final : public Node {
 
   Result<Status> status(const Address& /*account*/) override {
     if (chain_.has_fault(15)) return fail(Code::not_current, "stale");
-    Status status{.head = visible_head(), .chain_id = 1, .balance = chain_.balance, .has_ids = chain_.has_ids};
+    Status status{.head = visible_head(),
+                  .chain_id = chain_.network.chain_id,
+                  .balance = chain_.balance,
+                  .has_ids = chain_.has_ids};
     if (!chain_.is_web3()) return status;
     status.nonce = chain_.nonces.at(visible_head());
     for (status.pending_nonce = status.nonce; chain_.pool.contains(std::to_string(status.pending_nonce));)
@@ -124,6 +130,10 @@ class ModelNode final : public Node {
     for (const Bytes& bytes : transactions) {
       const Transaction tx = decode_transaction(Suite::standard, chain_.network.kind, bytes).value();
       chain_.delayed.push_back(tx);
+      if (!chain_.has_chain_id(tx)) {
+        deliveries.push_back({Verdict::rejected, {Code::wrong_chain_id, "no"}});
+        continue;
+      }
       if (chain_.is_frozen || tx.value == U256(chain_.rejected_value)) {
         deliveries.push_back({Verdict::rejected, {Code::sender_frozen, "no"}});
         continue;

@@ -25,7 +25,8 @@ struct Network {
 
 struct ChainIdentity {
   Hash chain;               // Equal on both APIs, so that they share their IDs.
-  Hash network;             // Differs wherever signed transactions are not interchangeable.
+  Hash network;             // Differs between groups and between APIs. A vote on the chain ID does not change it.
+  Hash network_by_id;       // What release 0.4.0 has as `network`, which changes with the chain ID.
   bool is_partial = false;  // The node lacks block 0, so other nodes of the chain may have another identity.
 };
 

@@ -70,6 +70,20 @@ std::optional<Failure> check_terms(const Round& round, const Payment& payment) {
   return std::nullopt;
 }
 
+bool has_another_chain_id(const Round& round, const Attempt& attempt) {
+  if (!round.is_web3()) return false;
+  const auto parsed = parse_transaction(round.network.suite, {round.network.kind, attempt.bytes});
+  return parsed && parsed->tx.chain_id != round.network.chain_id;
+}
+
+// The next attempt has the same nonce, so only one of them can be executed. The call is estimated again, because it may
+// depend on the chain ID.
+void move_to_new_chain_id(Payment& payment) {
+  if (payment.slot) payment.slot->is_outdated = true;
+  payment.limits.reset();
+  payment.call.chain_id.reset();
+}
+
 bool needs_cancellation(const Round& round, const Slot& slot) {
   const Attempt& latest = slot.attempts.back();
   return slot.is_outdated || !latest.is_cancellation || latest.fee < round.status.gas_price;
@@ -370,6 +384,10 @@ void OpenPayments::apply_delivery(const Round& round, const Sending& sending, co
   const Payment* known = find(sending.id);
   if (known == nullptr || !known->slot || !has_attempt(*known, sending.hash)) return;
   const Code code = delivery.failure.code;
+  if (code == Code::wrong_chain_id && has_another_chain_id(round, known->slot->attempts.back())) {
+    if (Payment* moved = change(sending.id)) move_to_new_chain_id(*moved);
+    return;
+  }
   const bool has_id = known->slot->has_id;
   // Another account can use up the hash of a FISCO BCOS transaction.
   const bool is_used_up = !round.is_web3() && (code == Code::nonce_used || code == Code::already_in_chain);

@@ -39,9 +39,10 @@ Payment resume(Payment request, const Payment& earlier) {
   return request;
 }
 
-Result<void> check_network(const Payment& known, const Hash& network) {
-  if (known.network == network || !known.slot || known.slot->has_id) return {};
-  return fail(Code::refused, "this payment was sent through the other API or with another chain ID; finish it there");
+Result<void> check_network(const Payment& known, const ChainIdentity& identity) {
+  const bool is_same = known.network == identity.network || known.network == identity.network_by_id;
+  if (is_same || !known.slot || known.slot->has_id) return {};
+  return fail(Code::refused, "this payment was sent through the other API or to another group; finish it there");
 }
 
 }  // namespace
@@ -65,7 +66,7 @@ Result<Outbox> Outbox::open(Options options) {
   std::string path = fmt::format("{}/{:.16}/{}.db", given.directory, to_hex(identity.chain), to_hex0x(given.account));
   std::error_code error;
   if (given.directory.empty() || (!given.creates_file && !std::filesystem::exists(path, error) && !error)) path.clear();
-  outbox.store_ = TRY(Store::open(path, identity.network));
+  outbox.store_ = TRY(Store::open(path, identity.network, identity.network_by_id));
   outbox.round_.account = given.account;
   outbox.round_.status.has_ids = !path.empty() && std::filesystem::exists(path + kHasIdsSuffix, error);
   return outbox;
@@ -77,9 +78,9 @@ Result<void> Outbox::connect() {
     const ChainIdentity identity = TRY(node->identify());
     if (identity.is_partial && options_.nodes.size() > 1)
       return fail(Code::not_supported, "node {} of the outbox lacks block 0", node_index_ + 1);
-    if (identity_ && identity_->network != identity.network)
-      return fail(Code::wrong_genesis, "node {} of the outbox has another genesis or chain ID", node_index_ + 1);
-    identity_ = identity;
+    if (identity_ && identity_->network != identity.network && identity_->network_by_id != identity.network_by_id)
+      return fail(Code::wrong_genesis, "node {} of the outbox serves another group", node_index_ + 1);
+    if (!identity_) identity_ = identity;  // The store loads the payments of the first one.
   }
   round_.network = node->network();
   node_ = std::move(node);
@@ -108,7 +109,8 @@ Result<void> Outbox::update(const std::function<void(OpenPayments&)>& change) {
 }
 
 Result<void> Outbox::add_one(OpenPayments& open, Payment request, Result<Added>& result) {
-  request.network = identity_.value_or(ChainIdentity()).network;
+  const ChainIdentity identity = identity_.value_or(ChainIdentity());
+  request.network = identity.network;
   const Payment* queued = open.find(request.id);
   const std::optional<Payment> known = queued != nullptr ? *queued : TRY(store_->find(request.id));
   // A requester that cannot prepare the same call twice leaves it out, in order to finish the stored one.
@@ -128,7 +130,7 @@ Result<void> Outbox::add_one(OpenPayments& open, Payment request, Result<Added>&
     result = Added{*known, request.has_own_digest ? known->content : content};
   } else if (queued != nullptr) {
     result = Added{*known, content};
-  } else if (const auto same = known ? check_network(*known, request.network) : Result<void>(); !same) {
+  } else if (const auto same = known ? check_network(*known, identity) : Result<void>(); !same) {
     result = pass(same);
   } else {
     request.is_cancelling = known && known->is_cancelling;
@@ -161,11 +163,11 @@ Result<std::vector<Result<Added>>> Outbox::add(std::vector<Payment> payments) {
 Result<void> Outbox::cancel(const std::string& id, const std::string& caller) {
   return store_->update([&](OpenPayments& open) -> Result<void> {
     if (open.find(id) == nullptr) {
-      const Hash network = identity_.value_or(ChainIdentity()).network;
+      const ChainIdentity identity = identity_.value_or(ChainIdentity());
       const Payment known = TRY(store_->find(id)).value_or(Payment{.id = id, .caller = caller});
       if (is_final(known.state)) return {};
-      TRY(check_network(known, network));
-      Payment again{.id = id, .caller = known.caller, .note = known.note, .network = network};
+      TRY(check_network(known, identity));
+      Payment again{.id = id, .caller = known.caller, .note = known.note, .network = identity.network};
       if (known.transaction) again.digest = known.digest;
       again.has_own_digest = known.has_own_digest;
       open.add(resume(std::move(again), known));

@@ -155,6 +155,24 @@ TEST_P(QuietOutbox, ARejectionDoesNotUseTheIdButABlockDoes) {
   EXPECT_EQ(world.chain.paid.size(), 1U);
 }
 
+TEST_P(QuietOutbox, FinishesPaymentsAndCancellationsAfterTheChainIdChanges) {
+  Payment payment{.id = "pinned", .call = {.to = Address{{7}}, .value = U256(1), .chain_id = 1}};
+  payment.digest = digest_of(payment.call);
+  ASSERT_TRUE(world.process(0).add({payment}));
+  for (const char* id : {"plain", "cancelled"}) ASSERT_TRUE(world.add(0, id));
+  world.advance(0);
+  ASSERT_TRUE(world.process(0).cancel("cancelled"));
+  world.advance(0);
+  world.chain.network.chain_id = 2;
+  world.heal();
+  EXPECT_EQ(world.payment(0, "pinned").state, State::succeeded);
+  EXPECT_EQ(world.payment(0, "plain").state, State::succeeded);
+  EXPECT_EQ(world.payment(0, "cancelled").state, State::cancelled);
+  world.chain.network.chain_id = 1;
+  world.heal();
+  EXPECT_EQ(world.chain.paid.size(), 2U);
+}
+
 TEST_P(QuietOutbox, ACommandNeverSendsAnAbandonedPayment) {
   ASSERT_TRUE(world.add(0, "abandoned"));
   world.advance(0, "abandoned");

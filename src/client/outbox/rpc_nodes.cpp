@@ -97,19 +97,23 @@ class Web3Node final : public RpcNode {
   using RpcNode::RpcNode;
 
   Result<ChainIdentity> identify() override {
-    const auto block = ask(block_request(0));
-    const auto network_of = [this](const std::string& genesis) {
-      return sha256(as_bytes(fmt::format("web3 {} {}", network().chain_id, genesis)));
+    const auto responses =
+        ask_each(std::array{block_request(0), Request{"hanse_getGenesisChainId", "[]"}}, std::identity());
+    const Result<std::string>& block = responses[0].result;
+    // Two groups can have the same block 0, but not the same first chain ID. A node of 0.4.0 does not report that ID.
+    const std::uint64_t id = network().chain_id, first_id = read_number(responses[1].result).value_or(id);
+    const auto network_of = [](std::uint64_t chain_id, const std::string& genesis) {
+      return sha256(as_bytes(fmt::format("web3 {} {}", chain_id, genesis)));
     };
     if (block == "null") {
-      const Hash fork = network_of(TRY(read_text(ask({"eth_config", "[]"}), "/current/forkId")));
-      return ChainIdentity{fork, fork, true};
+      const std::string fork = TRY(read_text(ask({"eth_config", "[]"}), "/current/forkId"));
+      return ChainIdentity{network_of(first_id, fork), network_of(first_id, fork), network_of(id, fork), true};
     }
     const std::string hash = TRY(read_text(block, "/hash"));
     const std::string state_root = TRY(read_text(block, "/stateRoot"));
     const std::string miner = TRY(read_text(block, "/miner"));
     const std::uint64_t time_s = TRY(read_number(block, "/timestamp"));
-    return ChainIdentity{chain_of(state_root, time_s, miner), network_of(hash)};
+    return ChainIdentity{chain_of(state_root, time_s, miner), network_of(first_id, hash), network_of(id, hash)};
   }
 
   Result<Status> status(const Address& account) override {
@@ -205,7 +209,8 @@ class NativeNode final : public RpcNode {
     const std::uint64_t time_ms = TRY(read_number(block, "/timestamp"));
     const auto sealer = fixed_from_hex<PublicKey::kSize>(read_text(block, "/sealerList/0").value_or(""));
     const Address miner = sealer ? address_of(Suite::standard, *sealer) : Address();
-    return ChainIdentity{chain_of(state_root, time_ms / 1000, to_hex0x(miner)), sha256(as_bytes("native " + hash))};
+    const Hash native = sha256(as_bytes("native " + hash));
+    return ChainIdentity{chain_of(state_root, time_ms / 1000, to_hex0x(miner)), native, native};
   }
 
   Result<Status> status(const Address& account) override {

@@ -55,7 +55,7 @@ Result<std::vector<Payment>> read_payments(sqlite::Statement& statement) {
 
 }  // namespace
 
-Result<std::unique_ptr<Store>> Store::open(const std::string& path, const Hash& network) {
+Result<std::unique_ptr<Store>> Store::open(const std::string& path, const Hash& network, const Hash& alias) {
   FileDescriptor lock;
   if (!path.empty()) lock = TRY(prepare_directory(path));
   const auto make_error = [path](int status, std::string_view message) {
@@ -64,6 +64,7 @@ Result<std::unique_ptr<Store>> Store::open(const std::string& path, const Hash& 
   };
   auto store = std::make_unique<Store>();
   store->network_ = network;
+  store->alias_ = alias;
   store->path_ = path;
   store->database_ = TRY(sqlite::Database::open(path.empty() ? ":memory:" : path, SQLITE_OPEN_READWRITE, make_error));
   sqlite3_busy_timeout(store->database_.handle(), static_cast<int>(kLockTimeout.count()));
@@ -127,9 +128,10 @@ Result<void> Store::change_and_commit(const std::function<Result<void>(OpenPayme
   if (has_failed_) TRY(database_.run(kSetFormat));  // Only a write shows that the disk works again.
   const std::int64_t version = TRY(query_number("PRAGMA data_version"));
   if (version != loaded_version_) {
-    auto statement =
-        TRY(database_.prepare("SELECT payment FROM payments WHERE finished_ms IS NULL AND network = ? ORDER BY rowid"));
+    auto statement = TRY(database_.prepare(
+        "SELECT payment FROM payments WHERE finished_ms IS NULL AND network IN (?, ?) ORDER BY rowid"));
     statement.bind_blob(as_text(network_));
+    statement.bind_blob(as_text(alias_));
     open_ = OpenPayments(TRY(read_payments(statement)));
     loaded_version_ = version;
   }

@@ -11,9 +11,9 @@ namespace hanse::outbox {
 
 class Store {
  public:
-  // An empty path keeps the payments in memory. Only the open payments of `network` are loaded. Errors: also
-  // newer_data.
-  static Result<std::unique_ptr<Store>> open(const std::string& path, const Hash& network);
+  // An empty path keeps the payments in memory. Only the open payments of `network` and `alias` are loaded.
+  // Errors: also newer_data.
+  static Result<std::unique_ptr<Store>> open(const std::string& path, const Hash& network, const Hash& alias = {});
 
   const std::string& path() const { return path_; }
   bool is_durable() const { return !path_.empty(); }
@@ -42,7 +42,7 @@ class Store {
   Result<void> save(const Payment& payment);
 
   std::string path_;
-  Hash network_;
+  Hash network_, alias_;
   sqlite::Database database_;
   sqlite::Statement find_, save_, delete_;
   OpenPayments open_;

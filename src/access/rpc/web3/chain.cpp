@@ -8,6 +8,7 @@
 #include "codec/json_writer.hpp"
 #include "protocol/ethereum/ethereum_header.hpp"
 #include "protocol/ethereum/ethereum_precompiles.hpp"
+#include "protocol/genesis.hpp"
 
 namespace hanse::rpc::web3 {
 namespace {
@@ -85,6 +86,13 @@ void protocol_version(const Group&, Params&, Reply reply) { reply("\"0x41\""); }
 void chain_id(const Group& group, Params&, Reply reply) {
   group.node->send(port::GetGroupInfo{}, answer_with(std::move(reply), node_error, [](const auto& info) {
                      return JsonWriter().quantity(info.config.web3_chain_id).take();
+                   }));
+}
+
+void genesis_chain_id(const Group& group, Params&, Reply reply) {
+  group.node->send(port::GetGroupInfo{}, answer_with(std::move(reply), node_error, [](const auto& info) -> std::string {
+                     const auto genesis = Genesis::parse(info.genesis);
+                     return genesis ? JsonWriter().quantity(genesis->config.web3_chain_id).take() : "null";
                    }));
 }
 

@@ -25,6 +25,7 @@ void net_listening(const Group& group, Params& params, Reply reply);
 void net_peer_count(const Group& group, Params& params, Reply reply);
 void protocol_version(const Group& group, Params& params, Reply reply);
 void chain_id(const Group& group, Params& params, Reply reply);
+void genesis_chain_id(const Group& group, Params& params, Reply reply);
 void syncing(const Group& group, Params& params, Reply reply);
 void accounts(const Group& group, Params& params, Reply reply);
 void no(const Group& group, Params& params, Reply reply);          // false

@@ -27,6 +27,7 @@ constexpr Method<Group> kMethods[] = {
     {"net_peerCount", kNodeStatus, {}, quantity, net_peer_count, "Returns the number of connected peers in the group"},
     {"eth_protocolVersion", kStatus, {}, quantity, protocol_version, "Always 0x41"},
     {"eth_chainId", kStatus, {}, quantity, chain_id, "Returns the chain ID (EIP-155)"},
+    {"hanse_getGenesisChainId", kStatus, {}, quantity, genesis_chain_id, "Returns the chain ID that the group had before any vote changed it"},
     {"eth_config", kStatus, {}, any, fork_config, "Returns the fork ID, precompiles and system contracts (EIP-7910)"},
     {"eth_capabilities", kNodeStatus, {}, any, capabilities, "Returns the oldest blocks, state and proofs that this node serves"},
     {"eth_syncing", kStatus, {}, any, syncing, "Returns the sync progress, or false if the node is in sync"},
