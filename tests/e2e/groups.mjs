@@ -7,6 +7,7 @@ import { readFileSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { writeFileSync } from 'node:fs';
 const { accept, accounts, assert, rpc, transfer, until } = await import('./harness/chain.mjs');
+const { expectOutput, said } = await import('./harness/commands.mjs');
 
 // A contract that stores one number: PUSH1 0 CALLDATALOAD PUSH1 0 SSTORE STOP, behind five bytes that return it.
 const initCode = '0x6006600c60003960066000f3' + '600035600055';
@@ -46,4 +47,15 @@ await accept('groups', { args: ['--group', 'group0', '--group', 'group1:sm'] }, 
   const unknown = await rpc(chain.native(0), 'getBlockNumber', 'group2', '').catch(error => error);
   assert(unknown instanceof Error && unknown.code === -32005, 'an unknown group has its error');
   console.log('two groups, two suites, four processes: isolated');
+});
+
+// A repeated `group new` keeps the features of its first genesis, which here lacks what release 0.4.0 lacks.
+await accept('groups, omitted features', { nodes: 1, funded: false }, async chain => {
+  chain.start();
+  assert(!said('group', 'new', chain.dir, 'current').includes('lacks'), 'a current group is said to lack features');
+  const genesis = readFileSync(join(chain.dir, 'current.genesis'), 'utf8');
+  writeFileSync(join(chain.dir, 'older.genesis'), genesis.replace(/^(payment_ids|explicit_grants|no_ring_signatures) = 1\n/gm, ''));
+  expectOutput(0, /lacks feature_payment_ids, feature_explicit_grants, feature_no_ring_signatures,.*hanse proposal protect .* --group older/,
+    'group', 'new', chain.dir, 'older');
+  chain.run('proposal', 'protect', chain.dir, '--group', 'older', '--accept', 'irreversible');
 });

@@ -255,6 +255,16 @@ Features unsupported_features(const FoundingRequest& request) {
   return unsupported;
 }
 
+std::string describe_omitted_features(const FoundingRequest& request, Features omitted) {
+  std::vector<std::string> keys;
+  for (const NamedFeature& one : kRecentFeatures)
+    if (omitted.has(one.feature)) keys.push_back(fmt::format("feature_{}", one.name));
+  return fmt::format(
+      "warning: group {0} lacks {1}, because a member ran release {2} when its genesis was written. Once all members "
+      "have upgraded, run: hanse proposal protect {3} --group {0}",
+      request.id, fmt::join(keys, ", "), kOldestPeerRelease, request.folder);
+}
+
 }  // namespace
 
 Result<Founders> group_key(const FoundingRequest& request, const Notify& notify) {
@@ -270,7 +280,8 @@ Result<FoundedGroup> group_new(const FoundingRequest& given, const Notify& notif
   skip_removed_nodes(request, nodes);
   const Features unsupported = unsupported_features(request);
   auto genesis = TRY(founding_genesis(request, nodes));
-  genesis.config.features.bits &= ~unsupported.bits;
+  const Features omitted{genesis.config.features.bits & unsupported.bits};
+  genesis.config.features.bits &= ~omitted.bits;
   request.file = written_genesis_file(request);
   if (const auto earlier = Genesis::load(request.file)) genesis.timestamp_ms = earlier->timestamp_ms;
   TRY(check_nodes_can_join(request, nodes, genesis));
@@ -279,6 +290,7 @@ Result<FoundedGroup> group_new(const FoundingRequest& given, const Notify& notif
   const auto asked = TRY(founding_committee(request, nodes.front()));
   if (const FoundingCommittee* one = asked.get()) TRY(find_founding(*one->group.client, one->committee, genesis));
   TRY(write_small_file(request.file, genesis.to_text(), kPublicMode));
+  if (omitted != Features()) notify(describe_omitted_features(request, omitted));
   return agree_and_join(request, nodes, genesis, asked.get(), true, notify);
 }
 
