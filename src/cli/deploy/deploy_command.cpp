@@ -18,8 +18,11 @@
 namespace hanse::cli {
 namespace {
 
+constexpr const char* kReleaseDigestHelp =
+    "SHA-256 of --release; required without a release key, unless this hanse was unpacked from that tarball";
+
 struct ChangeOptions : deploy::ApplyOptions {
-  std::string path, release;
+  std::string path, release, release_sha256;
 };
 
 Result<Answer> deploy_init(const deploy::InitRequest& request) {
@@ -40,7 +43,8 @@ Result<Answer> deploy_plan(const ChangeOptions& options) {
 }
 
 Result<Answer> deploy_change(const ChangeOptions& options, Format format) {
-  if (!options.release.empty()) TRY(deploy::set_release(deploy::deployment_file_at(options.path), options.release));
+  if (!options.release.empty())
+    TRY(deploy::set_release(deploy::deployment_file_at(options.path), options.release, options.release_sha256));
   const auto deployment = TRY(deploy::load_deployment(options.path));
   const auto print = format == Format::text ? print_output : print_notice;
   const auto report = [&](const deploy::Progress& progress) { print(progress_line(progress)); };
@@ -69,6 +73,7 @@ void add_deploy_init(Commands& commands, Command& noun) {
   verb.add_option("--release", request->release, "Hanse tarball to install on the hosts");
   verb.add_option("--release-key", request->release_key,
                   "packager's OpenSSH public key file; only releases signed with that key are installed");
+  verb.add_option("--release-sha256", request->release_sha256, kReleaseDigestHelp)->type_name("HEX");
   verb.add_option("--host", request->hosts, "SSH destination of a host that will run one node; repeatable")
       ->allow_extra_args(false);
   verb.add_flag("--sm", request->sm, "use SM2 and SM3");
@@ -97,9 +102,11 @@ void add_deploy_change(Commands& commands, Command& noun, deploy::Goal goal, con
   Command& verb = commands.add(noun, name, help, fmt::format("hanse deploy {} bank-a", name),
                                [options](Format format) { return deploy_change(*options, format); });
   add_deployment_argument(verb, options->path);
-  if (goal == deploy::Goal::upgrade)
-    verb.add_option("--release", options->release,
-                    "Hanse tarball to upgrade to; its path is saved in the deployment file");
+  if (goal == deploy::Goal::upgrade) {
+    Option* release = verb.add_option("--release", options->release,
+                                      "Hanse tarball to upgrade to; its path is saved in the deployment file");
+    verb.add_option("--release-sha256", options->release_sha256, kReleaseDigestHelp)->type_name("HEX")->needs(release);
+  }
   verb.add_option("--plan", options->expected_plan,
                   "plan ID printed by `hanse deploy plan`; fail if the steps have changed");
   add_deploy_risks(verb, *options);

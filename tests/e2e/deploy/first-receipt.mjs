@@ -8,6 +8,7 @@ import { hanse } from '../harness/chain.mjs';
 import { start } from './hosts.mjs';
 import { commitTransfer } from './load.mjs';
 import { Operator } from './operator.mjs';
+import { digestOf } from './releases.mjs';
 
 /**
  * Runs `init`, edits its file once, creates an API key, runs `apply` and sends a transfer. `keyPath` ends a URL that
@@ -19,7 +20,7 @@ export async function reachFirstReceipt(hosts, release, sudo = true) {
   const operator = new Operator(join(hosts.directory, 'bank-a'), 'bank-a', sudo);
   operator.hosts = hosts.all;
   const destinations = hosts.all.flatMap(host => ['--host', `${sudo ? 'admin' : 'plain'}@${host.address}`]);
-  const init = await start([hanse, 'deploy', 'init', operator.directory, '--release', release, ...destinations]).done;
+  const init = await start([hanse, 'deploy', 'init', operator.directory, '--release', release, '--release-sha256', digestOf(release), ...destinations]).done;
   assert.equal(init.status, 0, init.stderr);
   writeFileSync(operator.file, readFileSync(operator.file, 'utf8')
     .replace(/^sudo = yes$/m, `sudo = ${sudo ? 'yes' : 'no'}\nssh_config = ${hosts.sshConfig}`)

@@ -3,12 +3,12 @@
 // One organisation's operator, who has a directory with a deploy.ini and runs `hanse deploy` in it. In the files that
 // the tests write, hostN is the harness's hostN and runs nodeN. With --verbose, all output of the commands is printed.
 import assert from 'node:assert/strict';
-import { copyFileSync, rmSync, writeFileSync } from 'node:fs';
+import { copyFileSync, existsSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { hanse, until } from '../harness/chain.mjs';
 import { scenario } from '../harness/runner.mjs';
 import { start, withHosts } from './hosts.mjs';
-import { currentRelease } from './releases.mjs';
+import { currentRelease, digestOf } from './releases.mjs';
 
 /** @typedef {import('./hosts.mjs').Host} Host */
 /** @typedef {import('./hosts.mjs').Hosts} Hosts */
@@ -48,9 +48,10 @@ export class Operator {
     this.file = join(directory, 'deploy.ini');
   }
 
-  // Sets keys of a section and saves the file. The value undefined deletes a key.
+  // Sets keys of a section and saves the file. The value undefined deletes a key. A release gets its digest.
   set(section, keys) {
-    this.sections[section] = { ...this.sections[section], ...keys };
+    const pinned = 'release' in keys && { release_sha256: existsSync(keys.release ?? '') ? digestOf(keys.release) : undefined };
+    this.sections[section] = { ...this.sections[section], ...pinned, ...keys };
     this.save();
   }
 
@@ -75,6 +76,7 @@ export class Operator {
 
   // Starts `hanse deploy ARGS`; see start() in hosts.mjs.
   start(...args) {
+    if (args.includes('--release')) args.push('--release-sha256', digestOf(args[args.indexOf('--release') + 1]));
     const command = start([hanse, 'deploy', ...args], { cwd: this.directory, env: this.env, timeoutMs: kCommandMs });
     command.done.then(({ status, stdout, stderr }) => {
       const text = `${this.name}$ hanse deploy ${args.join(' ')}\n${stderr}${stdout}(exit status ${status})\n`;

@@ -40,8 +40,11 @@ export function scriptedRelease(name, installed, cases) {
   return pack(name, script, '--version', name);
 }
 
+/** @param {string} file */
+export const digestOf = file => createHash('sha256').update(readFileSync(file)).digest('hex');
+
 /**
  * The name of the directory into which a host unpacks this tarball.
  * @param {string} file
  */
-export const releaseId = file => createHash('sha256').update(readFileSync(file)).digest('hex').slice(0, 16);
+export const releaseId = file => digestOf(file).slice(0, 16);

@@ -4,7 +4,8 @@
 // a release is a script that runs the binary under test.
 import assert from 'node:assert/strict';
 import { execFileSync } from 'node:child_process';
-import { chmodSync, cpSync, existsSync, readdirSync, rmSync } from 'node:fs';
+import { createHash } from 'node:crypto';
+import { chmodSync, cpSync, existsSync, readdirSync, readFileSync, rmSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { until } from '../../e2e/harness/chain.mjs';
 import { json, kTimeoutMs, kWorkspace, read, run, setKeys, verifyExport, write } from './workspace.mjs';
@@ -12,7 +13,7 @@ import { json, kTimeoutMs, kWorkspace, read, run, setKeys, verifyExport, write }
 process.env.PATH = `${fileURLToPath(new URL('host', import.meta.url))}:${process.env.PATH}`;
 
 const kUnits = 'host/.config/systemd/user', kState = 'host/.local/share/hanse/state';
-const kFile = `[deployment]\nrelease = ../first.tar.gz\nsudo = no\ncertificate_days = 3650
+const fileWith = release => `[deployment]\nrelease = ../${release}\nrelease_sha256 = ${createHash('sha256').update(readFileSync(release)).digest('hex')}\nsudo = no\ncertificate_days = 3650
 [chain]\nfund_test_accounts = yes
 [host host0]\nssh = 127.0.0.1
 [node node0]\nhost = host0\nfabric = peer, orderer
@@ -39,10 +40,11 @@ const deployment = {
     write('host/.local/share/hanse/data/signer0/password.txt', 'herring and salt\n');
     run('deploy init bank-a');
     rmSync('bank-a/access.ini', { force: true });
-    write('bank-a/deploy.ini', kFile);
+    write('bank-a/deploy.ini', fileWith('first.tar.gz'));
     run('deploy apply bank-a --accept outage');
     run('transfer test1 5ether --from test0');
-    run('deploy upgrade bank-a --release second.tar.gz --accept outage');
+    write('bank-a/deploy.ini', fileWith('second.tar.gz'));
+    run('deploy upgrade bank-a --accept outage');
     setKeys('bank-a/deploy.ini', { port_offset: 1 });
     write('host/interrupt', '');
     run('deploy apply bank-a', { status: 1 });

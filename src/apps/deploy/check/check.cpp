@@ -10,6 +10,7 @@
 #include "apps/deploy/check/survey.hpp"
 #include "apps/deploy/run/fleet.hpp"
 #include "apps/deploy/run/organisation_directory.hpp"
+#include "apps/deploy/run/release_trust.hpp"
 #include "base/utc_time.hpp"
 #include "codec/json_writer.hpp"
 
@@ -187,6 +188,7 @@ bool CheckReport::has_errors() const { return std::ranges::any_of(findings, &Che
 
 Result<CheckReport> check_deployment(const Deployment& deployment) {
   auto archives = TRY(hash_archives(deployment));
+  for (const auto& [archive, sha256] : archives) TRY(check_release_trusted(deployment, archive, sha256));
   const auto local = TRY(load_local_state(deployment, std::move(archives)));
   return Surveyor(deployment, local).run();
 }

@@ -33,7 +33,7 @@ struct CheckReport {
 
 // Checks all hosts in parallel, which takes several seconds. It unpacks the agent on a host that has none, and leaves
 // nothing else behind. A host that cannot be reached, or whose key is unknown, is a finding rather than an error.
-// Errors: those of hash_archives() and load_local_state().
+// Errors: those of hash_archives(), check_release_trusted() and load_local_state().
 Result<CheckReport> check_deployment(const Deployment& deployment);
 
 // {"ok": true if there are no errors,

@@ -8,6 +8,7 @@
 
 #include "admin/layout/deployment_directory.hpp"
 #include "apps/deploy/run/organisation_directory.hpp"
+#include "apps/deploy/run/release_trust.hpp"
 #include "apps/deploy/run/step_runner.hpp"
 #include "base/utc_time.hpp"
 
@@ -26,6 +27,17 @@ constexpr int kRepeatsMax = 2;
 
 PlanOptions plan_options(const ApplyOptions& options) {
   return {options.goal, options.accepted, wall_clock_ms(), describe_operator(), options.lifted, options.superseded};
+}
+
+// A release that the hosts already have needs no trust, so an older deployment can still be changed and rolled back.
+Result<void> check_uploads(const Deployment& deployment, const LocalState& local, const Plan& plan,
+                           std::set<std::string>& trusted) {
+  for (const Step& step : plan.steps) {
+    if (step.action != Action::upload || trusted.contains(step.path)) continue;
+    TRY(check_release_trusted(deployment, step.path, local.archives.at(step.path)));
+    trusted.insert(step.path);
+  }
+  return {};
 }
 
 class Run {
@@ -66,7 +78,7 @@ class Run {
     local_ = TRY(load_local_state(deployment_, archives_));
     const Observations hosts = TRY(fleet_.observe());
     result_.remaining = make_plan(deployment_, local_, hosts, plan_options(options_));
-    return {};
+    return check_uploads(deployment_, local_, plan(), trusted_);
   }
 
   // Returns nothing while it is worth waiting for processes to become ready.
@@ -155,6 +167,7 @@ class Run {
   Fleet fleet_{deployment_, Fleet::Access::write};
   StepRunner runner_{deployment_, fleet_, options_.accepted};
   std::map<std::string, std::string> archives_;
+  std::set<std::string> trusted_;  // The archives that may be uploaded.
   LocalState local_;
   Clock::time_point changed_at_;
 
@@ -185,7 +198,10 @@ Result<Plan> plan_deployment(const Deployment& deployment, const ApplyOptions& o
   auto archives = TRY(hash_archives(deployment));
   const auto local = TRY(load_local_state(deployment, std::move(archives)));
   const auto hosts = TRY(Fleet(deployment, Fleet::Access::read).observe());
-  return make_plan(deployment, local, hosts, plan_options(options));
+  Plan plan = make_plan(deployment, local, hosts, plan_options(options));
+  std::set<std::string> trusted;
+  TRY(check_uploads(deployment, local, plan, trusted));
+  return plan;
 }
 
 Result<ApplyResult> apply_deployment(const Deployment& deployment, const ApplyOptions& options,

@@ -10,6 +10,8 @@
 #include "admin/layout/starter_policy.hpp"
 #include "apps/deploy/file/deployment_file.hpp"
 #include "apps/deploy/run/organisation_directory.hpp"
+#include "apps/deploy/run/release_trust.hpp"
+#include "base/config_file.hpp"
 #include "base/text_encoding.hpp"
 #include "node/config/config_edit.hpp"
 #include "node/config/paths.hpp"
@@ -28,7 +30,8 @@ constexpr std::string_view kFileHeader =
 [deployment]
 # The path of a Hanse tarball on this machine.
 release = {}
-# With the packager's public key, only signed releases are installed.
+# Unless your hanse was unpacked from that tarball, set the packager's public key or the tarball's SHA-256.
+{}
 {}
 # With "no", processes run as the login user and need no privileges.
 sudo = yes
@@ -54,8 +57,10 @@ std::string starter_text(const InitRequest& request) {
   const std::string key_line = request.release_key.empty()
                                    ? "# release_key = hanse-release.pub"
                                    : "release_key = " + printable(absolute_path(request.release_key));
-  std::string text =
-      fmt::format(kFileHeader, absolute_path(request.release), key_line, request.sm ? "group0:sm" : "group0");
+  const std::string digest_line =
+      request.release_sha256.empty() ? "# release_sha256 =" : "release_sha256 = " + printable(request.release_sha256);
+  std::string text = fmt::format(kFileHeader, absolute_path(request.release), key_line, digest_line,
+                                 request.sm ? "group0:sm" : "group0");
   const std::size_t count = request.hosts.empty() ? kPlaceholderHosts : request.hosts.size();
   for (std::size_t i = 0; i < count; ++i)
     text += fmt::format(
@@ -85,17 +90,20 @@ Result<std::string> init_deployment(const InitRequest& request) {
   return file;
 }
 
-Result<void> set_release(const std::string& file, const std::string& release) {
+Result<void> set_release(const std::string& file, const std::string& release, const std::string& sha256) {
   const auto saved = TRY(read_small_file(file));
-  const auto text = TRY(node::edit_config(
-      saved, file,
-      {{"deployment", "release", printable(absolute_path(release))}, {"deployment", "release_sha256", {}}}));
+  std::vector<node::ConfigEdit> edits{{"deployment", "release", printable(absolute_path(release))}};
+  if (!sha256.empty()) edits.push_back({"deployment", "release_sha256", printable(sha256)});
+  else if (TRY(ConfigFile::parse(saved, file)).find("deployment", "release") != edits.front().value)
+    edits.push_back({"deployment", "release_sha256", std::nullopt});
+  const auto text = TRY(node::edit_config(saved, file, edits));
   const auto deployment = TRY(load_deployment_text(text, file));
   for (const Host& host : deployment.hosts)
     if (host.release != absolute_path(release))
       return fail(Code::bad_config, "[host {}] has its own release; edit the releases in {} and omit --release",
                   host.name, file);
-  TRY(hash_archives(deployment));
+  for (const auto& [archive, digest] : TRY(hash_archives(deployment)))
+    TRY(check_release_trusted(deployment, archive, digest));
   return write_small_file(file, text, kPublicMode);
 }
 

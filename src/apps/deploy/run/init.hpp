@@ -15,6 +15,7 @@ struct InitRequest {
   std::string organisation;  // If empty, it is the directory's name.
   std::string release;
   std::string release_key = {};    // the path of the packager's public key; may be empty
+  std::string release_sha256 = {};
   std::vector<std::string> hosts;  // ssh destinations; without any, the file has four placeholders
   bool sm = false;
 };
@@ -23,7 +24,8 @@ struct InitRequest {
 // exists), bad_config, io.
 Result<std::string> init_deployment(const InitRequest& request);
 
-// Sets [deployment] release, and removes a digest that belonged to the old release. Errors: those of load_deployment().
-Result<void> set_release(const std::string& file, const std::string& release);
+// Sets [deployment] release and its digest. Without `sha256`, it removes a digest that belonged to another release.
+// Errors: those of load_deployment(), hash_archives() and check_release_trusted().
+Result<void> set_release(const std::string& file, const std::string& release, const std::string& sha256);
 
 }  // namespace hanse::deploy

@@ -18,7 +18,7 @@ import { withHosts } from '../hosts.mjs';
 import { commitTransfer } from '../load.mjs';
 import { Operator, nodesOf } from '../operator.mjs';
 import { addSection, expectLinks, expectOutcome, field, fill, inspect, open, save, section, showPlan, withConsole, withPage } from '../page.mjs';
-import { currentRelease, nextRelease, releaseId } from '../releases.mjs';
+import { currentRelease, digestOf, nextRelease, releaseId } from '../releases.mjs';
 
 const kMarkup = '<img src=x onerror=alert(1)>';
 // A node waits to start while this file exists, which keeps a run in progress.
@@ -105,7 +105,7 @@ async function editSafely() {
 }
 
 async function deployFromForm(page, hosts, file) {
-  await fill(page, 'deployment', { release: currentRelease(), ssh_config: hosts.sshConfig });
+  await fill(page, 'deployment', { release: currentRelease(), release_sha256: digestOf(currentRelease()), ssh_config: hosts.sshConfig });
   await fill(page, 'chain', { fund_test_accounts: 'yes' });
   for (const [i, host] of hosts.all.entries()) await fill(page, `host host${i}`, { ssh: `admin@${host.address}` });
   await save(page);
@@ -189,7 +189,7 @@ async function repairDrift(page, hosts) {
 
 async function upgradeAndRollBack(page, hosts) {
   await open(page, 'Configuration');
-  await fill(page, 'deployment', { release: nextRelease() });
+  await fill(page, 'deployment', { release: nextRelease(), release_sha256: digestOf(nextRelease()) });
   await save(page);
   for (const [goal, button, release] of [['upgrade', 'Upgrade', nextRelease()], ['rollback', 'Roll back', currentRelease()]]) {
     await showPlan(page, goal);
