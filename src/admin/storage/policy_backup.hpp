@@ -4,7 +4,7 @@
 //
 // Nothing tells which credentials were revoked after a backup, so a restore puts them into force only if the
 // operator vouches for them. Otherwise it saves the policy next to the missing file for review, and installs a version
-// that has only the roles and the local access.
+// that has only the roles, the contracts and the audit settings.
 #pragma once
 
 #include "admin/storage/backup_files.hpp"
