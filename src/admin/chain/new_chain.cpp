@@ -55,12 +55,12 @@ Result<void> write_identities(node::FolderWriter& writer, const ChainPlan& plan)
 }
 
 // The ports follow from the plan alone, whatever runs here, because the chain may be meant for another machine.
-Result<void> split_nodes(const std::string& chain_folder, SitePlan plan) {
+Result<void> split_nodes(const std::string& chain_folder, SitePlan plan, const node::TikvSettings& tikv_tls) {
   auto nodes = TRY(load_nodes(chain_folder));
   if (plan.first_port == 0) plan.first_port = default_site_port(nodes.front().config);
   std::vector<std::pair<std::string, std::string>> gateways;  // the site's name, and an address
   for (const LocalNode& air : nodes) {
-    TRY(make_site(air.folder, plan, PortAllocator::Busy::take));
+    TRY(make_site(air.folder, plan, PortAllocator::Busy::take, tikv_tls));
     const auto pro = TRY(node::load_node_config(air.folder));
     for (const net::HostPort& listener : p2p_listeners(pro)) gateways.emplace_back(air.name, dial_address(listener));
   }
@@ -77,7 +77,7 @@ Result<void> split_nodes(const std::string& chain_folder, SitePlan plan) {
   return {};
 }
 
-Result<void> write_chain_files(node::FolderWriter& writer, const ChainPlan& plan) {
+Result<void> write_chain_files(node::FolderWriter& writer, const ChainPlan& plan, const node::TikvSettings& tikv_tls) {
   TRY(write_keys_files(writer, plan));
   TRY(write_identities(writer, plan));
   const auto now = std::chrono::system_clock::now().time_since_epoch();
@@ -93,19 +93,19 @@ Result<void> write_chain_files(node::FolderWriter& writer, const ChainPlan& plan
   for (std::size_t i = 0; i < plan.node_count; ++i)
     write_node_config(writer, node_name(i) + "/", planned_config(plan, (writer.root() / node_name(i)).string(), i));
   if (!plan.site.has_services() || writer.error()) return {};
-  return split_nodes(writer.root().string(), plan.site);
+  return split_nodes(writer.root().string(), plan.site, tikv_tls);
 }
 
 }  // namespace
 
-Result<void> write_chain(ChainPlan plan, const std::string& folder) {
+Result<void> write_chain(ChainPlan plan, const std::string& folder, const node::TikvSettings& tikv_tls) {
   TRY(check_plan(plan));
   assign_random_chain_ids(plan);
   const bool is_durable = plan.storage != node::StorageEngine::memory;
   if (is_durable) TRY(check_issuing_clock(folder, wall_clock_ms()));
   return node::write_folder(folder, is_durable, [&](node::FolderWriter& writer) -> Result<void> {
     TRY(make_shared_directory(writer.root()));  // Its nodes may run as other users.
-    return write_chain_files(writer, plan);
+    return write_chain_files(writer, plan, tikv_tls);
   });
 }
 

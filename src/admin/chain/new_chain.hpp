@@ -9,6 +9,6 @@ namespace hanse::admin {
 
 // Errors: bad_config (counts, ids, ports that overlap), io. The folder must be absent or empty; it appears whole or not
 // at all.
-Result<void> write_chain(ChainPlan plan, const std::string& folder);
+Result<void> write_chain(ChainPlan plan, const std::string& folder, const node::TikvSettings& tikv_tls = {});
 
 }  // namespace hanse::admin

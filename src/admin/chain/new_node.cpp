@@ -146,7 +146,8 @@ Result<std::string> next_node_folder(const std::string& chain_folder) {
 }
 
 Result<std::string> write_new_node(const std::string& chain_folder, SitePlan plan, node::Joining joining,
-                                   const std::string& only_group, std::optional<bool> secures_remote_clients) {
+                                   const std::string& only_group, std::optional<bool> secures_remote_clients,
+                                   const node::TikvSettings& tikv_tls) {
   auto folder = TRY(next_node_folder(chain_folder));
   const auto nodes = TRY(nodes_in(chain_folder));
   const auto model = TRY(choose_model(nodes, only_group));
@@ -159,7 +160,7 @@ Result<std::string> write_new_node(const std::string& chain_folder, SitePlan pla
   TRY(node::write_folder(folder, true, [&](node::FolderWriter& writer) {
     auto air = write_all(writer, chain_folder, nodes, model, own);
     if (!air || writer.error() || !plan.has_services()) return air;
-    return make_site(writer.root().string(), plan, PortAllocator::Busy::skip);
+    return make_site(writer.root().string(), plan, PortAllocator::Busy::skip, tikv_tls);
   }));
   return folder;
 }

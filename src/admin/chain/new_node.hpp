@@ -19,6 +19,7 @@ Result<std::string> next_node_folder(const std::string& chain_folder);
 // chain's authority is not here: who holds it issues the certificate).
 Result<std::string> write_new_node(const std::string& chain_folder, SitePlan plan = {},
                                    node::Joining joining = node::Joining::replay, const std::string& only_group = {},
-                                   std::optional<bool> secures_remote_clients = {});
+                                   std::optional<bool> secures_remote_clients = {},
+                                   const node::TikvSettings& tikv_tls = {});
 
 }  // namespace hanse::admin

@@ -196,6 +196,7 @@ Result<std::vector<Examined>> examine_folder(const std::string& folder) {
   for (std::size_t i = 0; i < out.size(); ++i) look_at_settings((*folders)[i], out[i]);
   for (std::size_t i = 0; i < out.size(); ++i) look_at_audit_logs((*folders)[i], out[i].findings);
   for (std::size_t i = 0; i < out.size(); ++i) look_at_backup_directories((*folders)[i], out[i].findings);
+  for (std::size_t i = 0; i < out.size(); ++i) look_at_local_roles((*folders)[i], out[i].findings);
   out.front().findings.insert(out.front().findings.begin(), interrupted.begin(), interrupted.end());
   return out;
 }

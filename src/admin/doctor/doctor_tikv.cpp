@@ -1,11 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// Checks the TiKV cluster of a node. A running node that is idle needs some seconds to notice an outage, so this
-// applies to it too.
+// Checks the TiKV cluster of a node, and its TLS settings for etcd and TiKV. A running node that is idle needs some
+// seconds to notice an outage, so this applies to it too.
 #include <algorithm>
 
 #include "admin/doctor/doctor.hpp"
 #include "admin/storage/ledger_storage.hpp"
+#include "node/config/server_tls.hpp"
 #include "node/stores/open_store.hpp"
 
 namespace hanse::admin {
@@ -16,6 +17,11 @@ constexpr std::chrono::seconds kTikvRespondsWithin{5};
 }  // namespace
 
 void look_at_tikv(const Patient& node, Findings& out) {
+  if (const auto secured = node::check_server_tls(node.config); !secured) {
+    out.push_back({true, "config", secured.error().text,
+                   "correct config.ini, also that of a standby; until then, this release does not start"});
+    return;
+  }
   if (node.config.storage != node::StorageEngine::tikv) return;
   kv::TikvCluster cluster = node::cluster_of(node.config.tikv);
   cluster.timeout = kTikvRespondsWithin;

@@ -10,6 +10,7 @@
 #include "access/sdk/client.hpp"
 #include "admin/layout/site_folder.hpp"
 #include "admin/process/node_client.hpp"
+#include "base/config_file.hpp"
 #include "node/config/backup_settings.hpp"
 #include "os/files.hpp"
 #include "protocol/genesis.hpp"
@@ -54,6 +55,29 @@ void look_at_backup_directories(const std::string& folder, Findings& out) {
                    .text = fmt::format("scheduled backups will fail, because {} is not a directory", directory),
                    .fix = "create the directory, or mount its volume",
                    .is_advisory = true});
+}
+
+void look_at_local_roles(const std::string& folder, Findings& out) {
+  const auto config = node::load_node_config(folder);
+  if (!config) return;
+  const auto report = [&](const std::string& path, const char* section, const char* key, std::string_view effect,
+                          std::string_view fix) {
+    auto file = ConfigFile::load(path);
+    const std::string role = file ? file->text_or(section, key, "") : "";
+    if (role.empty() || role == "none") return;
+    out.push_back({.stops = false,
+                   .subject = "clients",
+                   .text = fmt::format("[{}] {} = {} in {} stops working with this release: {}", section, key, role,
+                                       path, effect),
+                   .fix = fmt::format("{}; delete the line once no process can return to 0.4.0", fix),
+                   .is_advisory = true});
+  };
+  if (const std::string& policy = config->rpc.access_policy_file; !policy.empty())
+    report(policy, "access", "local", "programs on this machine need a credential",
+           "run commands as the node's user, and give other programs a key with `hanse client add DIR NAME`");
+  if (config->console.enabled)
+    report(folder + "/config.ini", "console", "local_role", "the console requires a login",
+           "create a user with `hanse console DIR save-user name=NAME role=admin password=-`");
 }
 
 void look_at_denied_calls(const auth::Policy& policy, Findings& out) {

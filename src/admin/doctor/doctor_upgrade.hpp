@@ -16,6 +16,9 @@ namespace hanse::admin {
 // about backups.
 void look_at_backup_directories(const std::string& folder, Findings& out);
 
+// Warns if the files of the node in `folder` grant a role to everyone on its machine, which release 0.4.0 honours.
+void look_at_local_roles(const std::string& folder, Findings& out);
+
 // Warns about each role that is denied `call`, but can make the same call with `callAtBlock`.
 void look_at_denied_calls(const auth::Policy& policy, Findings& out);
 

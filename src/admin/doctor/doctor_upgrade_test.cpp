@@ -58,6 +58,35 @@ TEST(DoctorUpgrade, WarnsOfARoleThatIsDeniedCallButNotCallAtBlock) {
   }
 }
 
+TEST(DoctorUpgrade, WarnsOfEachRoleThatWasGrantedToTheMachine) {
+  const TestAccessChain chain;
+  chain.init();
+  chain.edit("node0/config.ini", {{"console", "enabled", "yes"}, {"console", "local_role", "none"}});
+  EXPECT_TRUE(findings_about(chain, "clients").empty());
+  chain.edit("node0/config.ini", {{"console", "local_role", "viewer"}});
+  chain.edit("node0/conf/access.ini", {{"access", "local", "admin"}});
+  const Findings findings = findings_about(chain, "clients");
+  ASSERT_EQ(findings.size(), 2U);
+  EXPECT_PRED_FORMAT2(testing::IsSubstring, "[access] local = admin", findings[0].text);
+  EXPECT_PRED_FORMAT2(testing::IsSubstring, "hanse client add", findings[0].fix);
+  EXPECT_PRED_FORMAT2(testing::IsSubstring, "[console] local_role = viewer", findings[1].text);
+  EXPECT_PRED_FORMAT2(testing::IsSubstring, "save-user", findings[1].fix);
+}
+
+TEST(DoctorUpgrade, FailsUntilRemoteEtcdHasTlsOrTheChoiceToDoWithout) {
+  const TestAccessChain chain({.form = Form::pro, .etcd = {"127.0.0.1:1"}});
+  chain.edit("node0/config.ini", {{"failover", "etcd", "etcd.invalid:2379"}});
+  const auto look = [&] {
+    Findings findings;
+    look_at_tikv({.config = node::load_node_config(chain.at("node0")).value()}, findings);
+    return findings;
+  };
+  ASSERT_EQ(look().size(), 1U);
+  EXPECT_TRUE(look().front().stops);
+  chain.edit("node0/config.ini", {{"failover", "etcd_ca", ""}});
+  EXPECT_TRUE(look().empty());
+}
+
 TEST(DoctorUpgrade, NotesAGroupThatIsKnownToLackTheProtectionFromVariants) {
   const TemporaryFolder temporary("doctor");
   const auto count_notes = [&](const char* chain, std::optional<bool> is_enabled) {

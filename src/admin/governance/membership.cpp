@@ -192,7 +192,8 @@ Result<std::string> create_node(const MembershipRequest& options, node::ChangeJo
   const auto next = TRY(next_node_folder(options.folder));
   TRY(journal.commit("node add", {folder_name(next)}));
   const auto joining = options.by_snapshot ? node::Joining::snapshot : node::Joining::replay;
-  auto folder = write_new_node(options.folder, options.site, joining, options.group, options.secures_remote_clients);
+  auto folder = write_new_node(options.folder, options.site, joining, options.group, options.secures_remote_clients,
+                               options.tikv_tls);
   if (!folder) journal.finish();
   else TRY(sync_path(options.folder));
   return folder;

@@ -26,6 +26,7 @@ struct MembershipRequest {
   bool seals = false;
   bool by_snapshot = false;
   SitePlan site;
+  node::TikvSettings tikv_tls = {};
   std::optional<bool> secures_remote_clients = {};
 };
 

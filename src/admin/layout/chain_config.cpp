@@ -10,6 +10,7 @@
 #include "base/hex.hpp"
 #include "client/requests/test_accounts.hpp"
 #include "net/address.hpp"
+#include "net/client/server_ca.hpp"
 #include "node/config/memory_budget.hpp"
 #include "os/files.hpp"
 #include "protocol/chain_name.hpp"
@@ -77,7 +78,7 @@ Result<void> check_standby_options(const SitePlan& plan) {
     return fail(Code::bad_config, "the --etcd-* options and --no-sync-config require --etcd");
   if (cert_file.empty() != key_file.empty())
     return fail(Code::bad_config, "--etcd-certificate and --etcd-key must be given together");
-  if (!cert_file.empty() && ca_file.empty())
+  if (!cert_file.empty() && !net::uses_tls(ca_file))
     return fail(Code::bad_config, "--etcd-certificate requires --etcd-ca, which enables TLS");
   if (user.empty() != password_file.empty())
     return fail(Code::bad_config, "--etcd-user and --etcd-password-file must be given together");

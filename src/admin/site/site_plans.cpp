@@ -11,6 +11,7 @@
 #include "base/config_file.hpp"
 #include "base/display/name_list.hpp"
 #include "node/config/config_edit.hpp"
+#include "node/config/server_tls.hpp"
 
 namespace hanse::admin {
 namespace {
@@ -85,13 +86,15 @@ Result<std::vector<LocalNode>> load_site_nodes(const std::string& folder) {
   return nodes;
 }
 
-Result<void> make_site(const std::string& node_folder, const SitePlan& plan, PortAllocator::Busy busy) {
+Result<void> make_site(const std::string& node_folder, const SitePlan& plan, PortAllocator::Busy busy,
+                       node::TikvSettings tikv) {
+  tikv.endpoints = plan.tikv;
+  tikv.keyspace = plan.tikv_keyspace;
+  TRY(node::check_server_tls(tikv));
   TRY(apply_site_change(plan_split(node_folder, plan, busy)));
   if (!plan.tikv.empty()) {
     SiteChange change;
-    std::vector<node::ConfigEdit> edits{{"storage", "engine", "tikv"},
-                                        {"tikv", "endpoints", fmt::to_string(fmt::join(plan.tikv, ", "))}};
-    if (!plan.tikv_keyspace.empty()) edits.push_back({"tikv", "keyspace", plan.tikv_keyspace});
+    const auto edits = node::engine_edits(node::with_absolute_paths(std::move(tikv)));
     TRY(change.files.edit_config(process_at(node_folder, Role::node), edits));
     TRY(apply_site_change(std::move(change)));
   }

@@ -25,8 +25,9 @@ Result<SiteChange> plan_remove(const std::string& folder, const std::string& nam
 
 Result<SiteChange> plan_renew(const std::string& folder, std::int64_t days);
 
-// Plans and makes all that `plan` asks of an Air node that has never run.
-Result<void> make_site(const std::string& node_folder, const SitePlan& plan, PortAllocator::Busy busy);
+// Plans and makes all that `plan` asks of an Air node that has never run. Only the TLS files of `tikv` are used.
+Result<void> make_site(const std::string& node_folder, const SitePlan& plan, PortAllocator::Busy busy,
+                       node::TikvSettings tikv = {});
 
 // The nodes of the site that a node's folder belongs to, its own node first. Errors: bad_config (an Air node), io.
 Result<std::vector<LocalNode>> load_site_nodes(const std::string& folder);

@@ -16,7 +16,9 @@
 #include "keys/encryption/node_keys.hpp"
 #include "keys/key_file.hpp"
 #include "keys/pem_file.hpp"
+#include "net/client/server_ca.hpp"
 #include "node/config/config_edit.hpp"
+#include "node/config/server_tls.hpp"
 #include "node/stores/encrypted_node.hpp"
 #include "node/stores/promotion.hpp"
 #include "os/files.hpp"
@@ -68,7 +70,7 @@ Result<node::FileWrites> import_etcd_files(const node::NodeConfig& home, node::E
     files.back().text = encryption::encrypt_pem(keys.ring.front(), text);
     return {};
   };
-  if (!etcd.ca_file.empty()) {
+  if (net::uses_tls(etcd.ca_file)) {
     const std::string authorities = TRY(read_pem_file(etcd.ca_file));
     TRY(add(etcd.ca_file, "etcd-ca.crt", authorities, kPublicMode));
   }
@@ -95,6 +97,7 @@ void add_optional_failover_keys(const node::NodeConfig& home, std::vector<node::
                                    {"etcd_user", etcd.user},
                                    {"etcd_password_file", path_inside(etcd.password_file, home.folder)}})
     if (!value.empty()) edits.push_back({"failover", key, value});
+  if (etcd.ca_file == net::kNoTls) edits.push_back({"failover", "etcd_ca", ""});
   if (!home.failover.sync_config) edits.push_back({"failover", "sync_config", "no"});
 }
 
@@ -132,6 +135,7 @@ Result<SiteChange> plan_add_standby(const std::string& folder, const SitePlan& p
                                  std::random_device()()),
               .etcd_credentials = plan.etcd_credentials,
               .sync_config = plan.sync_config};
+  TRY(node::check_server_tls(failover));
   TRY(node::open_etcd(failover, home.config.site.link.silence_ms));  // Checks the files even if etcd is not contacted.
   TRY(home.pid != 0 ? node::life_in_etcd(failover) : 0);
   const auto etcd_files = TRY(import_etcd_files(home.config, failover.etcd_credentials));

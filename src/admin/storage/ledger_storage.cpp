@@ -11,6 +11,7 @@
 #include "base/text_encoding.hpp"
 #include "node/config/group_status.hpp"
 #include "node/config/paths.hpp"
+#include "node/config/server_tls.hpp"
 #include "node/stores/closed_group.hpp"
 #include "node/stores/pending_operation.hpp"
 #include "node/stores/recovery/ledger_copy.hpp"
@@ -292,9 +293,10 @@ Result<node::MoveReport> move_storage(const std::string& node_folder, std::optio
                                       const OnProgress& on_progress) {
   const auto config = TRY(load_stored_node(node_folder));
   const auto locks = TRY(lock_pair(node_folder));
-  if (to)
-    for (std::string* file : {&to->ca_file, &to->cert_file, &to->key_file})
-      if (std::error_code ignored; !file->empty()) *file = std::filesystem::absolute(*file, ignored).lexically_normal();
+  if (to) {
+    TRY(node::check_server_tls(*to));
+    to = node::with_absolute_paths(std::move(*to));
+  }
   const bool is_on_tikv = config.storage == node::StorageEngine::tikv;
   if (is_on_tikv != to.has_value() && !config.failover.port)
     TRY(check_may_take_over(config, node::cluster_of(to.value_or(config.tikv))));

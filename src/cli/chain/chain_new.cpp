@@ -19,6 +19,7 @@ struct NewChainOptions {
   bool open = false;
   bool console_organisation = false;
   ChainPlan plan;
+  node::TikvSettings tikv_tls;
 };
 
 std::string_view rules_of(const ChainPlan& plan) {
@@ -106,7 +107,7 @@ Result<Answer> chain_new(const NewChainOptions& options) {
   admin::warn_of_doubtful_clock(print_notice);
   assign_random_chain_ids(plan);
   if (!plan.fisco2_rules && !options.groups.chain.empty()) plan.chain_id = options.groups.chain;
-  TRY(write_chain(plan, options.folder));
+  TRY(write_chain(plan, options.folder, options.tikv_tls));
   return Answer{as_text(options, plan), as_json(options, plan)};
 }
 
@@ -132,7 +133,7 @@ void add_chain_new(Commands& commands, Command& chain) {
   add_remote_clients_option(
       app, [options](bool is_secured) { options->plan.secures_remote_clients = is_secured; }, "secured");
   add_encryption_options(app, false, plan.encryption);
-  add_form_options(app, plan.site, "air");
+  add_form_options(app, plan.site, options->tikv_tls, "air");
   app.add_option_function(
          "--console",
          [&plan](const std::string& role) {

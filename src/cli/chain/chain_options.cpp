@@ -121,7 +121,7 @@ void add_etcd_option(Command& app, SitePlan& plan) {
       ->delimiter(',')
       ->allow_extra_args(false);
   node::EtcdCredentials& etcd = plan.etcd_credentials;
-  app.add_option("--etcd-ca", etcd.ca_file, "connect to etcd with TLS, and trust this CA certificate")
+  app.add_option("--etcd-ca", etcd.ca_file, "etcd's CA certificate, or `none` for no TLS; required except on loopback")
       ->type_name("FILE");
   app.add_option("--etcd-certificate", etcd.cert_file,
                  "client certificate for etcd; it must have no common name if etcd has authentication enabled")
@@ -135,7 +135,15 @@ void add_etcd_option(Command& app, SitePlan& plan) {
       "do not exchange settings and revocation lists between the node and its standby");
 }
 
-void add_form_options(Command& app, SitePlan& plan, const std::string& otherwise) {
+void add_tikv_tls_options(Command& app, node::TikvSettings& tikv) {
+  app.add_option("--tikv-ca", tikv.ca_file,
+                 "the cluster's CA certificate, or `none` for no TLS; required except on loopback")
+      ->type_name("FILE");
+  app.add_option("--tikv-certificate", tikv.cert_file, "client certificate for the cluster")->type_name("FILE");
+  app.add_option("--tikv-key", tikv.key_file, "private key of --tikv-certificate")->type_name("FILE");
+}
+
+void add_form_options(Command& app, SitePlan& plan, node::TikvSettings& tikv_tls, const std::string& otherwise) {
   app.add_option_function(
          "--form",
          [&plan](const std::string& form) {
@@ -155,6 +163,7 @@ void add_form_options(Command& app, SitePlan& plan, const std::string& otherwise
       ->delimiter(',')
       ->allow_extra_args(false);
   app.add_option("--tikv-keyspace", plan.tikv_keyspace, "keyspace, for a TiKV cluster with API V2")->type_name("NAME");
+  add_tikv_tls_options(app, tikv_tls);
 }
 
 }  // namespace hanse::cli

@@ -29,7 +29,8 @@ void add_remote_clients_option(Command& app, const std::function<void(bool)>& se
 void add_site_port_option(Command& app, SitePlan& plan);  // --site-port
 void add_site_options(Command& app, SitePlan& plan);      // --site-port, --rpcs and --gateways
 void add_etcd_option(Command& app, SitePlan& plan);
+void add_tikv_tls_options(Command& app, node::TikvSettings& tikv);
 // Adds the site and etcd options, --form, --executors and --tikv. `otherwise` describes the default mode in help.
-void add_form_options(Command& app, SitePlan& plan, const std::string& otherwise);
+void add_form_options(Command& app, SitePlan& plan, node::TikvSettings& tikv_tls, const std::string& otherwise);
 
 }  // namespace hanse::cli

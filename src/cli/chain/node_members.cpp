@@ -116,7 +116,7 @@ void add_node_members(Commands& commands, Command& node) {
     app.add_flag("--seal", options->seals, "promote the node to sealer once it is in sync");
     app.add_flag("--snapshot", options->by_snapshot,
                  "sync from a recent state snapshot instead of executing every block");
-    add_form_options(app, options->site, "same as the first node");
+    add_form_options(app, options->site, options->tikv_tls, "same as the first node");
     add_remote_clients_option(
         app, [request = options](bool is_secured) { request->secures_remote_clients = is_secured; },
         "secured, unless the first node sets `remote_clients = open`");

@@ -6,6 +6,7 @@
 
 #include "admin/storage/ledger_storage.hpp"
 #include "base/hex.hpp"
+#include "cli/chain/chain_options.hpp"
 #include "cli/parser/risks.hpp"
 #include "cli/progress/progress_bar.hpp"
 #include "codec/json_writer.hpp"
@@ -160,9 +161,7 @@ void add_cluster_options(Command& command, node::TikvSettings& tikv) {
       ->delimiter(',')
       ->allow_extra_args(false);
   command.add_option("--tikv-keyspace", tikv.keyspace, "keyspace, for a cluster with API V2")->type_name("NAME");
-  command.add_option("--tikv-ca", tikv.ca_file, "the cluster's CA certificate; enables TLS")->type_name("FILE");
-  command.add_option("--tikv-certificate", tikv.cert_file, "client certificate for the cluster")->type_name("FILE");
-  command.add_option("--tikv-key", tikv.key_file, "private key of --tikv-certificate")->type_name("FILE");
+  add_tikv_tls_options(command, tikv);
 }
 
 }  // namespace
@@ -186,7 +185,7 @@ void add_storage(Commands& commands) {
 
   Command& move =
       commands.add(storage, "move", "move a stopped node's ledgers between RocksDB and TiKV, and verify them",
-                   "hanse storage move /tmp/chain/node0 --to tikv --tikv 10.0.0.7:2379",
+                   "hanse storage move /tmp/chain/node0 --to tikv --tikv 127.0.0.1:2379",
                    [options](Format format) { return run_storage_move(*options, format); });
   move.add_option("DIR", options->node, "directory of a stopped node without a standby")->required();
   move.add_option("--to", options->engine, "the new storage engine")

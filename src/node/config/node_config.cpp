@@ -6,6 +6,7 @@
 #include "base/encoding/url_parts.hpp"
 #include "base/lower_case.hpp"
 #include "base/text_encoding.hpp"
+#include "net/client/server_ca.hpp"
 #include "node/config/backup_settings.hpp"
 #include "node/config/config_keys.hpp"
 #include "node/config/group_status.hpp"
@@ -53,6 +54,17 @@ struct RoleUnlessNone : Choice {
   RoleUnlessNone() : Choice{kConsoleRoles} {}
   std::optional<std::string> write(ConsoleRole role) const {
     return role == ConsoleRole::none ? std::nullopt : Choice::write(role);
+  }
+};
+
+// An empty value is the choice to do without TLS (server_tls.hpp).
+struct ServerCa : Path {
+  Wrong read(const std::string& text, std::string& out) const {
+    out = text.empty() ? std::string(net::kNoTls) : absolute(folder, text);
+    return std::nullopt;
+  }
+  std::optional<std::string> write(const std::string& path) const {
+    return path == net::kNoTls ? std::string() : Path::write(path);
   }
 };
 
@@ -147,7 +159,7 @@ void for_each_key(auto& config, auto&& key) {
   key("failover", "key", failover.key, Text(), "Required with `port`. The pair's key in etcd. Nothing else may use this key.", kPerProcess);
   key("failover", "begins_as", failover.begins_as_standby, Choice{"primary, standby"}, "This process's role when the pair first starts. After that, etcd determines the role.", kPerProcess);
   auto& etcd = failover.etcd_credentials;
-  key("failover", "etcd_ca", etcd.ca_file, path, "CA certificate of [etcd's servers](../operate/high-availability.md#secure-etcd), in PEM format. Each server certificate must contain its host from `etcd`. If unset, connections to etcd are not encrypted.", kPerProcess);
+  key("failover", "etcd_ca", etcd.ca_file, ServerCa{path}, "CA certificate of [etcd's servers](../operate/high-availability.md#secure-etcd), in PEM format. Each server certificate must contain its host from `etcd`. Required unless etcd is on loopback. An empty value turns TLS off.", kPerProcess);
   key("failover", "etcd_certificate", etcd.cert_file, path, "Client certificate for etcd. Requires `etcd_ca`. If etcd has authentication enabled, it must have no common name.", kPerProcess);
   key("failover", "etcd_key", etcd.key_file, path, "Required with `etcd_certificate`. Its private key.", kPerProcess);
   key("failover", "etcd_user", etcd.user, TextUnlessEmpty(), "The etcd user, who needs read and write permission on `key`.", kPerProcess);
@@ -179,7 +191,7 @@ void for_each_key(auto& config, auto&& key) {
   key("tikv", "endpoints", config.tikv.endpoints, kAddresses, "Required with `engine = tikv`. The cluster's Placement Driver (PD) endpoints.");
   key("tikv", "keyspace", config.tikv.keyspace, TextUnlessEmpty(), "The [keyspace](../operate/tikv.md#share-a-cluster), such as `DEFAULT`. Required if the cluster uses API V2, and not allowed otherwise.", kPerProcess);
   key("tikv", "timeout_ms", config.tikv.timeout_ms, NumberUnlessDefault{{100, 600'000, "ms"}, TikvSettings().timeout_ms}, "How long a read or flush may retry without progress before the node reports a failure. Keep it above TiKV's election time.");
-  key("tikv", "ca", config.tikv.ca_file, path, "The cluster's CA certificate, in PEM format. If unset, connections to TiKV are not encrypted.");
+  key("tikv", "ca", config.tikv.ca_file, ServerCa{path}, "The cluster's CA certificate, in PEM format. Required unless the cluster is on loopback. An empty value turns TLS off.");
   key("tikv", "certificate", config.tikv.cert_file, path, "Required with `ca`. Client certificate for the cluster.");
   key("tikv", "key", config.tikv.key_file, path, "Required with `ca`. Private key for `certificate`.");
   log_keys(config.log, path, key);
@@ -194,7 +206,7 @@ void for_each_key(auto& config, auto&& key) {
 void check_etcd_credentials(const EtcdCredentials& etcd, Reader& reader) {
   if (etcd.cert_file.empty() != etcd.key_file.empty())
     reader.refuse("failover", etcd.key_file.empty() ? "etcd_key" : "etcd_certificate", "is missing");
-  if (!etcd.cert_file.empty() && etcd.ca_file.empty())
+  if (!etcd.cert_file.empty() && !net::uses_tls(etcd.ca_file))
     reader.refuse("failover", "etcd_certificate", "requires etcd_ca, which enables TLS");
   if (etcd.user.empty() != etcd.password_file.empty())
     reader.refuse("failover", etcd.user.empty() ? "etcd_user" : "etcd_password_file", "is missing");
@@ -205,7 +217,7 @@ void check_failover(const NodeConfig& config, Reader& reader) {
   const EtcdCredentials& etcd = failover.etcd_credentials;
   check_etcd_credentials(etcd, reader);
   if (!failover.port) {
-    if (!failover.peer.empty() || !failover.etcd.empty() || failover.begins_as_standby || !etcd.ca_file.empty() ||
+    if (!failover.peer.empty() || !failover.etcd.empty() || failover.begins_as_standby || net::uses_tls(etcd.ca_file) ||
         !etcd.user.empty() || !failover.sync_config)
       reader.refuse("failover", "port", "is missing");
     return;
@@ -222,7 +234,8 @@ void check_storage(const NodeConfig& config, Reader& reader) {
   const bool is_on_tikv = config.storage == StorageEngine::tikv;
   if (is_on_tikv == tikv.endpoints.empty())
     reader.refuse("tikv", "endpoints", is_on_tikv ? "is missing" : "requires [storage] engine = tikv");
-  if (!(tikv.ca_file + tikv.cert_file + tikv.key_file).empty()) reader.require_tls("tikv", tikv);
+  if (net::uses_tls(tikv.ca_file)) reader.require_tls("tikv", tikv);
+  else if (!(tikv.cert_file + tikv.key_file).empty()) reader.refuse("tikv", "ca", "is missing");
   if (!is_on_tikv && !tikv.keyspace.empty()) reader.refuse("tikv", "keyspace", "requires [storage] engine = tikv");
   if (config.history_s != 0 && config.history_blocks == 0)
     reader.refuse("storage", "history_time", "requires history_blocks above 0");
@@ -355,7 +368,7 @@ SharedKeys shared_config_keys(NodeConfig config) {
   SharedKeys values;
   for_each_key(config, [&]<class Form>(std::string_view section, std::string_view key, auto& member, const Form& form,
                                        std::string_view, unsigned traits = 0) {
-    if (!std::same_as<Form, Path> && (traits & kPerProcess) == 0)
+    if (!std::derived_from<Form, Path> && (traits & kPerProcess) == 0)
       values[fmt::format("[{}] {}", section, key)] = form.write(member);
   });
   return values;

@@ -9,6 +9,7 @@
 
 #include "keys/encryption/encrypted_pem.hpp"
 #include "keys/pem_file.hpp"
+#include "net/client/server_ca.hpp"
 #include "net/http/http_client.hpp"
 #include "net/tls/tls_client.hpp"
 #include "node/failover/etcd_messages.hpp"
@@ -56,7 +57,7 @@ Result<EtcdTls> read_etcd_tls(const EtcdConfig& config, const std::string& host)
 Result<std::vector<EtcdTls>> read_etcd_tls(const EtcdConfig& config) {
   std::vector<EtcdTls> contexts;
   for (const net::HostPort& endpoint : config.endpoints) {
-    auto tls = config.ca_file.empty() ? Result<EtcdTls>() : read_etcd_tls(config, endpoint.host);
+    auto tls = net::uses_tls(config.ca_file) ? read_etcd_tls(config, endpoint.host) : Result<EtcdTls>();
     if (!tls) return fail(tls.error(), "cannot load the TLS files for etcd: {}", tls.error().text);
     contexts.push_back(std::move(*tls));
   }
@@ -248,7 +249,7 @@ EtcdRejection EtcdClient::Impl::rejection_of(const Member& member, const Result<
   Error error = response.error();
   if (error.code == Code::timeout) error.code = Code::unreachable;
   if (error.code == Code::bad_config)
-    error.text = member.address + ": this port does not use TLS; enable TLS in etcd, or remove [failover] etcd_ca";
+    error.text = member.address + ": this port does not use TLS; enable TLS in etcd, or leave [failover] etcd_ca empty";
   if (error.code == Code::bad_frame && !member.tls)
     error.text = member.address + ": the response is not HTTP; if etcd uses TLS on this port, set [failover] etcd_ca";
   return {.error = std::move(error)};

@@ -7,6 +7,7 @@
 
 #include "access/site/service.hpp"
 #include "node/config/group_status.hpp"
+#include "node/config/server_tls.hpp"
 #include "node/config/service_config.hpp"
 #include "node/executors/executor_service.hpp"
 #include "node/journal/change_journal.hpp"
@@ -159,7 +160,11 @@ Result<void> run_folder(Result<Config> config, const std::string& folder, const 
 Result<void> run_node(const std::string& folder, const StartCheck& check_may_start, const Notify& notify) {
   // An interrupted command may have replaced a key and not yet its certificate.
   if (const auto recovered = recover_journaled_files(folder); !recovered) notify("warning: " + recovered.error().text);
-  return run_folder(load_node_config(folder), folder, check_may_start, notify);
+  const auto check = [&](const NodeConfig& config) -> Result<void> {
+    TRY(check_server_tls(config));
+    return check_may_start(config);
+  };
+  return run_folder(load_node_config(folder), folder, check, notify);
 }
 
 Result<void> run_service(const std::string& folder, Role role, const Notify& notify) {

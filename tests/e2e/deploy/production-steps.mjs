@@ -198,7 +198,7 @@ export async function failOver(operator, { etcd, receipts }) {
   if (keys.encrypt_password_file) await createPassword(spare);
   if (keys.key_uri) await installToken(spare, primary);
   operator.set(`gateway gateway${number}`, { node, host: 'host3' });
-  operator.set(`standby standby${number}`, { node, host: spare.name, etcd: etcd.address });
+  operator.set(`standby standby${number}`, { node, host: spare.name, etcd: etcd.address, etcd_ca: '' });
   await withClients(operator, async () => {
     await applyDespiteKill(operator, 'standby', new RegExp(`receive the consensus keys of ${node}`), [spare, primary]);
     await operator.waitUntilClean();

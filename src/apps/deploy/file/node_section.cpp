@@ -12,6 +12,7 @@
 #include "apps/deploy/file/protection_keys.hpp"
 #include "net/address.hpp"
 #include "node/config/node_config.hpp"
+#include "node/config/server_tls.hpp"
 
 namespace hanse::deploy {
 namespace {
@@ -61,6 +62,7 @@ Result<void> validate_node_config(const std::string& text) {
   const auto config = TRY(node::parse_node_config(text, "node"));
   if (config.rpc.native_port.value_or(0) == 0 || config.rpc.console_port.value_or(0) == 0)
     return fail(Code::bad_config, "hanse deploy needs a fixed native port and console port to check the node");
+  TRY(node::check_server_tls(config.tikv));
   return check_remote_clients(config.rpc, !config.rpc.access_policy_file.empty(), !config.rpc.web3_cert_file.empty());
 }
 

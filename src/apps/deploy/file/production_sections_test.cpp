@@ -7,6 +7,7 @@
 #include "apps/deploy/file/test_files.hpp"
 #include "apps/deploy/plan/context.hpp"
 #include "apps/deploy/plan/unit_file.hpp"
+#include "node/config/server_tls.hpp"
 
 namespace hanse::deploy {
 namespace {
@@ -56,9 +57,10 @@ TEST(ProductionSections, ShowDevicesOnlyToANodeThatUsesOne) {
 }
 
 TEST(ProductionSections, PointBothMembersOfAPairAndTheirServicesAtEachOther) {
-  const Deployment deployment = parse_production(std::string("port_offset = 1\nlog.level = debug\n") + kGatewaySection +
-                                                 "[standby s]\nnode = n\nhost = b\netcd = e:1\nport_offset = 2\n")
-                                    .value();
+  const Deployment deployment =
+      parse_production(std::string("port_offset = 1\nlog.level = debug\n") + kGatewaySection +
+                       "[standby s]\nnode = n\nhost = b\netcd = e:1\netcd_ca =\nport_offset = 2\n")
+          .value();
   const auto setting = [&](const char* process, const char* key) {
     return settings_among(deployment.find_process(process)->files)[key];
   };
@@ -67,11 +69,15 @@ TEST(ProductionSections, PointBothMembersOfAPairAndTheirServicesAtEachOther) {
   EXPECT_EQ(setting("s", "failover.peer"), "10.0.0.1:30601");
   EXPECT_EQ(setting("s", "failover.key"), setting("n", "failover.key"));
   EXPECT_EQ(setting("s", "failover.begins_as"), "standby");
+  for (const char* member : {"n", "s"})
+    EXPECT_TRUE(node::check_server_tls(
+        node::parse_node_config(deployment.find_process(member)->files.at(kConfigFile), "node").value()));
   EXPECT_EQ(setting("s", "log.level"), "debug");
   EXPECT_EQ(setting("g", "site.standbys"), "10.0.0.2:" + setting("s", "site.gateway_port"));
 }
 
 TEST(ProductionSections, NameTheLineAndTheFixButNoSecret) {
+  EXPECT_TRUE(parse_production("storage.engine = tikv\ntikv.endpoints = t:1\ntikv.ca =\n"));
   const std::string standby = "[standby s]\nnode = n\netcd = e:1\n";
   const std::vector<std::tuple<std::string, int, const char*>> mistakes{
       {"encrypt_password_file = password\n", 9, "absolute path"},
@@ -86,6 +92,8 @@ TEST(ProductionSections, NameTheLineAndTheFixButNoSecret) {
       {"[group g]\nsuite = sm\n", 10, "that of a group in [chain]"},
       {"[group g]\nmembers = other\n", 10, "[organisation other]"},
       {"[ca bank-ca]\n", 9, "trust, renew or retire"},
+      {standby + "host = b\n" + kGatewaySection, 9, "e:1 is not a loopback address, and needs TLS"},
+      {"storage.engine = tikv\ntikv.endpoints = t:1\n", 9, "t:1 is not a loopback address, and needs TLS"},
       {standby + "host = b\n", 10, "add a [gateway NAME] section"},
       {standby + "host = a\n" + kGatewaySection, 12, "must differ from the node's host"},
       {standby + "host = b\nstorage.history_blocks = 1\n" + kGatewaySection, 13, "belongs in the node's section"},

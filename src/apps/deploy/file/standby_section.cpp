@@ -10,6 +10,7 @@
 #include "net/address.hpp"
 #include "net/client/server_url.hpp"
 #include "node/config/node_config.hpp"
+#include "node/config/server_tls.hpp"
 
 namespace hanse::deploy {
 namespace {
@@ -61,7 +62,8 @@ void add_failover_keys(ProcessDraft& standby, ProcessDraft& node, const Deployme
            fmt::format("/hanse/{}/{}/{}/{}", deployment.chain.chain_id, deployment.organisation, node.process.name,
                        standby.process.name));
   node.set("failover", "sync_config", "no");
-  for (const char* key : {"etcd_ca", "etcd_certificate", "etcd_key", "etcd_user", "etcd_password_file"})
+  if (std::ranges::count(section.keys(), "etcd_ca") > 0) node.set("failover", "etcd_ca", section.text("etcd_ca"));
+  for (const char* key : {"etcd_certificate", "etcd_key", "etcd_user", "etcd_password_file"})
     if (std::string value = section.text(key); !value.empty()) node.set("failover", key, std::move(value));
 }
 
@@ -137,6 +139,7 @@ Process finish_standby(ProcessDraft draft, const Process& node, const Deployment
   inherit_node_config(draft, node, *file, *inherited, deployment);
   const std::string text = build_config(draft, {}, [](const std::string& candidate) -> Result<void> {
     const auto config = TRY(node::parse_node_config(candidate, "node"));
+    TRY(node::check_server_tls(config.failover));
     return check_remote_clients(config.rpc, !config.rpc.access_policy_file.empty(), !config.rpc.web3_cert_file.empty());
   });
   Process process = std::move(draft.process);

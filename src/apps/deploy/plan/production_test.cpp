@@ -190,7 +190,7 @@ struct ProductionPair : Production {
   static constexpr const char* kGateway =
       "[host spare]\n[gateway gateway0]\nnode = node3\nhost = host2\nport_offset = 1\n";
   static std::string with_standby(const char* etcd = "etcd:2379") {
-    return fmt::format("{}[standby standby0]\nnode = node3\nhost = spare\netcd = {}\n", kGateway, etcd);
+    return fmt::format("{}[standby standby0]\nnode = node3\nhost = spare\netcd = {}\netcd_ca =\n", kGateway, etcd);
   }
 
   void SetUp() override {

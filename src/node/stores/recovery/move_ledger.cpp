@@ -7,6 +7,7 @@
 #include "node/config/config_edit.hpp"
 #include "node/config/group_status.hpp"
 #include "node/config/paths.hpp"
+#include "node/config/server_tls.hpp"
 #include "node/failover/mark.hpp"
 #include "node/stores/closed_group.hpp"
 #include "node/stores/encrypted_node.hpp"
@@ -18,21 +19,6 @@
 
 namespace hanse::node {
 namespace {
-
-std::vector<ConfigEdit> engine_edits(const std::optional<TikvSettings>& to) {
-  const auto unless_empty = [](const std::string& value) {
-    return value.empty() ? std::nullopt : std::optional(value);
-  };
-  const TikvSettings tikv = to.value_or(TikvSettings());
-  std::vector<ConfigEdit> edits{{"storage", "engine", to ? "tikv" : "rocksdb"},
-                                {"tikv", "endpoints", unless_empty(fmt::to_string(fmt::join(tikv.endpoints, ", ")))},
-                                {"tikv", "keyspace", unless_empty(tikv.keyspace)},
-                                {"tikv", "ca", unless_empty(tikv.ca_file)},
-                                {"tikv", "certificate", unless_empty(tikv.cert_file)},
-                                {"tikv", "key", unless_empty(tikv.key_file)}};
-  if (!to) edits.push_back({"tikv", "timeout_ms", std::nullopt});
-  return edits;
-}
 
 // Returns the directory that the group's database has under the other engine.
 std::string other_engine_folder(const NodeConfig& config, const GroupFolder& group) {

@@ -207,6 +207,17 @@ TEST(ApiVersion, KeyspacesAreSeparateAcrossRegions) {
   EXPECT_TRUE(failure_text(client_of("three").put(numbered_rows(1))).contains("keyspace three does not exist"));
 }
 
+// Linux connects 0.0.0.0 to this machine.
+TEST(ServerTls, IsRequiredForAnyAddressButLoopback) {
+  const TestCluster cluster;
+  TikvCluster remote = cluster.address();
+  remote.endpoints = {"0.0.0.0" + remote.endpoints.front().substr(remote.endpoints.front().find(':'))};
+  remote.timeout = std::chrono::seconds(2);
+  EXPECT_TRUE(failure_text(check_tikv(remote)).contains("needs TLS"));
+  remote.ca_file = "none";
+  EXPECT_TRUE(check_tikv(remote));
+}
+
 TEST(ApiVersion, AMismatchNamesTheSetting) {
   const TestCluster v1, v2({"-api-version", "2"});
   TikvCluster with_keyspace = v1.address();

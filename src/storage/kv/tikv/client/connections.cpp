@@ -2,6 +2,7 @@
 // Copyright the Hanse authors
 #include "storage/kv/tikv/client/connections.hpp"
 
+#include "net/client/server_ca.hpp"
 #include "os/files.hpp"
 
 namespace hanse::kv::tikv {
@@ -15,7 +16,7 @@ constexpr char kNotResponding[] = "the server is not responding";
 
 // Reads the files for each new connection, so that renewed certificates need no restart.
 Result<std::shared_ptr<const net::TlsContext>> tls_context(const TikvCluster& cluster, const std::string& host) {
-  if (cluster.ca_file.empty()) return nullptr;
+  if (!net::uses_tls(cluster.ca_file)) return nullptr;
   auto ca = TRY(read_text_file(cluster.ca_file));
   auto certificate = TRY(read_text_file(cluster.cert_file));
   auto key = TRY(read_text_file(cluster.key_file));
@@ -31,7 +32,8 @@ struct Connections::Pending {
 };
 
 Result<void> check_tls_files(const TikvCluster& cluster) {
-  if (cluster.ca_file.empty() != cluster.cert_file.empty() || cluster.ca_file.empty() != cluster.key_file.empty())
+  const bool uses_tls = net::uses_tls(cluster.ca_file);
+  if (uses_tls == cluster.cert_file.empty() || uses_tls == cluster.key_file.empty())
     return fail(Code::bad_config, "TLS requires all three files: CA, certificate and key");
   if (const auto tls = tls_context(cluster, {}); !tls) return fail(Code::bad_config, "{}", tls.error().text);
   return {};
@@ -68,6 +70,10 @@ std::vector<Reply> Connections::call_all(std::vector<Call> calls, Clock::time_po
 Result<void> Connections::connect(const std::string& address, Server& server) {
   if (server.client) return {};
   auto parsed = TRY(net::parse_host_port(address));
+  // PD names the stores, so the node's settings do not show all addresses.
+  if (!net::may_connect(parsed.host, cluster_.ca_file))
+    return fail(Code::bad_config, "{} is not a loopback address, and needs TLS; set [tikv] ca, or pass --tikv-ca",
+                address);
   auto tls = TRY(tls_context(cluster_, parsed.host));
   server.client = std::make_unique<net::GrpcClient>(loop_, std::move(parsed), std::move(tls));
   return {};

@@ -4,6 +4,8 @@
 
 #include <fmt/ranges.h>
 
+#include "net/client/server_ca.hpp"
+
 namespace hanse::kv::tikv {
 namespace {
 
@@ -38,7 +40,7 @@ Result<wire::MembersResponse> members_in(const Reply& reply, std::uint64_t clust
 PlacementDriver::PlacementDriver(Connections& connections, const TikvCluster& cluster)
     : connections_(connections),
       endpoints_(cluster.endpoints),
-      uses_tls_(!cluster.ca_file.empty()),
+      uses_tls_(net::uses_tls(cluster.ca_file)),
       members_(endpoints_.begin(), endpoints_.end()) {}
 
 Error PlacementDriver::explain(const std::vector<Call>& calls, const std::vector<Reply>& replies, bool is_first) const {
