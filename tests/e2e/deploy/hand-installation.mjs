@@ -36,13 +36,13 @@ async function installByHand(directory, hosts, groups) {
   const run = (...args) => execFileSync(hanse, args);
   run('org', 'new', directory, '--name', 'bank-a');
   for (const host of hosts)
-    run('node', 'request', directory, '--host', host.address, '--index', `${offsetOf(host)}`, ...groups.flatMap(group => ['--group', group]));
+    run('node', 'request', directory, '--host', host.address, '--remote-clients', 'open', '--index', `${offsetOf(host)}`, ...groups.flatMap(group => ['--group', group]));
   run('chain', 'assemble', directory, ...hosts.map(host => join(directory, `bank-a-${nodeOf(host)}.request`)), '--fund-test-accounts');
   const keys = keysBelow('operator', directory);
   await Promise.all(hosts.map(async host => {
     await host.run('tar -xz -C /usr/local --strip-components=1', { input: readFileSync(currentRelease()) });
     await host.run('mkdir /var/lib/hanse; tar -x -C /var/lib/hanse', { input: execFileSync('tar', ['-c', '-C', directory, nodeOf(host)]) });
-    await host.run(`sed -i /^memory_budget_mb/d /var/lib/hanse/${nodeOf(host)}/config.ini`); // A new group would change it.
+    await host.run(`sed -i '/^memory_budget_mb/d; s/^remote_clients = open/remote_clients = secured/' /var/lib/hanse/${nodeOf(host)}/config.ini`); // As deploy.ini has them.
     rmSync(join(directory, nodeOf(host)), { recursive: true });
     await host.run(offsetOf(host) <= 2
       ? `systemd-sysusers; systemctl daemon-reload; systemctl enable --now hanse@${nodeOf(host)}`
