@@ -100,7 +100,7 @@ async function useChain(chain) {
   for (const method of ['source', 'remove-source']) await call(method, { name: 'Bell.sol' });
   await call('amop-listen', { topic: 'rye' });
   for (const all of [false, true]) await call('amop-publish', { topic: 'rye', text: '100 t', all });
-  await call('amop-listen', { topic: 'rye' });
+  await call('amop-listen', { topic: 'rye', stop: true });
 }
 
 async function useToken(chain) {

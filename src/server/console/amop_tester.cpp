@@ -10,7 +10,7 @@ namespace hanse::console {
 namespace {
 
 constexpr std::chrono::seconds kListensFor{10};
-constexpr std::size_t kTestedTopicsMax = 16, kMessagesKept = 50, kMessageShownMax = 4'096;
+constexpr std::size_t kTestedTopicsMax = 16, kListenersMax = 64, kMessagesKept = 50, kMessageShownMax = 4'096;
 
 std::string_view shown_part(BytesView data) { return as_text(data).substr(0, kMessageShownMax); }
 
@@ -56,14 +56,16 @@ bool AmopTester::subscribe() {
   return broker_.subscribe(*client_, std::move(names));
 }
 
-Result<Json> AmopTester::listen(const std::string& topic) {
+Result<Json> AmopTester::listen(const std::string& topic, std::int64_t listener) {
   const std::lock_guard changing(mutex_);
   std::unique_lock lock(inbox_->mutex);
   const bool is_new = !inbox_->topics.contains(topic);
   if (is_new && inbox_->topics.size() == kTestedTopicsMax)
     return fail(Code::rate_limited, "the console can subscribe to at most {} topics", kTestedTopicsMax);
   Topic& listened = inbox_->topics[topic];
-  listened.asked_at = std::chrono::steady_clock::now();
+  if (listened.listeners.size() == kListenersMax && !listened.listeners.contains(listener))
+    return fail(Code::rate_limited, "a topic can have at most {} listeners in the console", kListenersMax);
+  listened.listeners[listener] = std::chrono::steady_clock::now();
   Json messages = listened.messages;
   lock.unlock();
   if (!is_new || subscribe()) return messages;
@@ -72,12 +74,30 @@ Result<Json> AmopTester::listen(const std::string& topic) {
   return fail(Code::rate_limited, "the node's message queue is full; try again");
 }
 
-void AmopTester::forget_old_topics() {
+Json AmopTester::stop(const std::string& topic, std::int64_t listener) {
   const std::lock_guard changing(mutex_);
   std::unique_lock lock(inbox_->mutex);
+  const auto found = inbox_->topics.find(topic);
+  if (found == inbox_->topics.end()) return Json::array();
+  Json messages = found->second.messages;
+  found->second.listeners.erase(listener);
+  lock.unlock();
+  drop_unused_topics();
+  return messages;
+}
+
+void AmopTester::forget_old_topics() {
+  const std::lock_guard changing(mutex_);
+  drop_unused_topics();
+}
+
+// Requires mutex_.
+void AmopTester::drop_unused_topics() {
+  std::unique_lock lock(inbox_->mutex);
   const auto too_old = std::chrono::steady_clock::now() - kListensFor;
-  const std::size_t gone =
-      std::erase_if(inbox_->topics, [&](const auto& one) { return one.second.asked_at < too_old; });
+  for (auto& [name, topic] : inbox_->topics)
+    std::erase_if(topic.listeners, [&](const auto& one) { return one.second < too_old; });
+  const std::size_t gone = std::erase_if(inbox_->topics, [](const auto& one) { return one.second.listeners.empty(); });
   lock.unlock();
   if (gone > 0 && !subscribe()) {
     client_.reset();

@@ -15,15 +15,18 @@ class AmopTester {
  public:
   explicit AmopTester(amop::Broker& broker) : broker_(broker) {}
 
-  // Subscribes if necessary, and returns the topic's latest messages. Errors: rate_limited (too many topics).
-  Result<Json> listen(const std::string& topic);
+  // Subscribes if necessary, and returns the topic's latest messages. Errors: rate_limited (too many topics or
+  // listeners).
+  Result<Json> listen(const std::string& topic, std::int64_t listener);
+  // Returns the topic's latest messages, and unsubscribes unless the topic has another listener.
+  Json stop(const std::string& topic, std::int64_t listener);
   // Publishes the message and, unless it is a broadcast, waits for the reply. Errors: unreachable, with AMOP's text.
   Result<Json> publish(amop::Message message, bool to_all);
   void forget_old_topics();  // Call it periodically.
 
  private:
   struct Topic {
-    std::chrono::steady_clock::time_point asked_at;
+    std::map<std::int64_t, std::chrono::steady_clock::time_point> listeners;  // when each last polled
     std::deque<Json> messages;
   };
   // Shared with the broker's listener, which may be called for a moment after the tester is gone.
@@ -35,6 +38,7 @@ class AmopTester {
     void add(const amop::Message& message);
   };
   bool subscribe();
+  void drop_unused_topics();
 
   amop::Broker& broker_;
   const std::shared_ptr<Inbox> inbox_ = std::make_shared<Inbox>();

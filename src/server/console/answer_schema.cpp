@@ -26,7 +26,7 @@ constexpr NamedShape kNamedShapes[] = {
     {"JsonRpcAnswer", "{jsonrpc:'2.0' id:integer result?:any error?:{code:integer message:text data?:any}}"},
 
     {"Member", "{id:text name:text role:'sealer'|'candidate'|'observer' weight:integer is_self:flag is_leader:flag number:integer|null}"},
-    {"Status", "{group:text chain:text started_ms:integer chain_id:integer is_sm:flag consensus:text is_governed:flag "
+    {"Status", "{group:text chain:text started_ms:integer chain_id:integer is_sm:flag consensus:text is_governed:flag is_stale:flag "
                "number:integer hash:hash epoch:integer view:integer pending:integer transaction_count:integer failed_count:integer "
                "rate:number is_rate_measured:flag latency_ms:number|null quorum:integer members:[Member] settings:[{key:text value:text since:integer}] "
                "alerts:[Alert] indexed:integer|null tokens_indexed:integer|null}"},
@@ -36,7 +36,7 @@ constexpr NamedShape kNamedShapes[] = {
     {"Event", "{place:integer address:address topics:[hash] data:data data_size:integer}"},
     {"TransactionSummary", "{hash:hash from:address to:address|null path:text value:wei input:data block:integer|null place?:integer "
                            "authorization_count:integer reported_failures?:integer "
-                           "time_ms?:integer status?:integer gas_used?:integer created?:address|null event_count?:integer events?:[Event] "
+                           "time_ms?:integer status?:integer gas_used?:integer created?:address|null event_count?:integer events?:[Event] omitted_events?:integer "
                            "coins?:{received:wei paid:wei fee:wei}|null}"},
     {"CoinMovements", "{items:[{kind:text from:address|null to:address|null amount:wei}] count:integer}"},
     {"Transaction", "{...TransactionSummary coin_movements?:CoinMovements|null is_native:flag nonce:text gas_limit:integer output?:data message?:text gas_price?:wei "

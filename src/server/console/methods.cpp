@@ -105,7 +105,8 @@ std::span<const Method> own_methods() {
       {"change-group", admin, changes, {kName, {"action", Kind::choice, true, "start stop remove recover"}, {"force", Kind::flag, false}}, change_group, "run `hanse group ACTION` on this node; `force` stops or removes the group even if it would lose its quorum", "{groups:[Group]}"},
       {"logs", viewer, reads, {{"process", Kind::name, false}, {"level", Kind::choice, false, "trace debug info warn error"}, {"text", Kind::name, false}, kCount}, logs, "get the latest log lines of the node or one of its services",
        "{lines:[text] processes:[text]}"},
-      {"amop-listen", developer, acts, {kTopic}, amop_listen, "subscribe to an AMOP topic for 10 seconds and return the messages received so far",
+      {"amop-listen", developer, acts, {kTopic, {"listener", Kind::number, false}, {"stop", Kind::flag, false}}, amop_listen,
+       "subscribe to an AMOP topic for 10 seconds and return its latest 50 messages; `stop` ends the subscription of that `listener`, a number that the caller chooses",
        "[{at_ms:integer text:text size:integer}]"},
       {"amop-publish", developer, changes, {kTopic, {"text", Kind::text}, {"all", Kind::flag, false}}, amop_publish, "send an AMOP message to one subscriber and return the reply, or broadcast it with `all`", "{answer?:text}"},
 

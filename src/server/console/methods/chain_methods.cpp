@@ -130,6 +130,7 @@ Result<Json> status(const Call& call) {
               {"is_sm", config.suite == Suite::sm},
               {"consensus", name_of(consensus_of(config))},
               {"is_governed", config.features.has(Feature::governance)},
+              {"is_stale", now.is_stale},
               {"number", now.number},
               {"hash", to_hex0x(now.block_hash)},
               {"epoch", now.epoch},
@@ -233,6 +234,7 @@ Result<Json> search(const Call& call) {
       "LIMIT 25",
       {group, lower}));
   for (const Json& row : named) add_hit(hits, "address", row.at("address"), group, row.value("label", ""));
+  if (hits.empty()) TRY(call.ask(port::GetHead{.must_be_current = true}));  // A stale node cannot say "no results".
   return hits;
 }
 

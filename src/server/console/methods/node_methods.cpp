@@ -118,7 +118,11 @@ Result<Json> logs(const Call& call) {
   return Json{{"lines", lines}, {"processes", std::move(processes)}};
 }
 
-Result<Json> amop_listen(const Call& call) { return call.amop.listen(call.arguments.text("topic")); }
+Result<Json> amop_listen(const Call& call) {
+  const std::string topic = call.arguments.text("topic");
+  const std::int64_t listener = call.arguments.number_or("listener", 0);
+  return call.arguments.flag("stop") ? call.amop.stop(topic, listener) : call.amop.listen(topic, listener);
+}
 
 Result<Json> amop_publish(const Call& call) {
   return call.amop.publish({call.arguments.text("topic"), to_bytes(call.arguments.text("text"))},

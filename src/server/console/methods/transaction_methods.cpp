@@ -70,14 +70,18 @@ std::size_t count_caught_failures(const std::vector<rpc::TracedCall>& calls) {
   return count;
 }
 
-// Returns the events that the address emitted or that have it as a topic.
+// Returns the first events that the address emitted or that have it as a topic, and how many more there are.
 Json events_about(const Receipt& receipt, const Address& address) {
   const auto names_it = [&](const Hash& topic) { return equal(BytesView(topic).last(Address::kSize), address); };
   Json events = Json::array();
-  for (std::size_t i = 0; i < receipt.logs.size() && events.size() < kEventsInList; ++i)
-    if (const LogEntry& log = receipt.logs[i]; log.address == address || std::ranges::any_of(log.topics, names_it))
-      events.push_back(event_json(log, i, kDataInListMax));
-  return events;
+  std::size_t omitted = 0;
+  for (std::size_t i = 0; i < receipt.logs.size(); ++i) {
+    const LogEntry& log = receipt.logs[i];
+    if (log.address != address && std::ranges::none_of(log.topics, names_it)) continue;
+    if (events.size() < kEventsInList) events.push_back(event_json(log, i, kDataInListMax));
+    else ++omitted;
+  }
+  return {{"events", std::move(events)}, {"omitted_events", omitted}};
 }
 
 Result<node::index::Found> newest_in_chain(const Call& call, BlockNumber first, Position before, std::size_t count) {
@@ -314,7 +318,7 @@ Result<Json> transactions(const Call& call) {
     ++visited;
     if (!passes_filters(call, view, coin_flows)) return {};
     Json& item = items.emplace_back(transaction_summary(call.ledger.endpoint.suite, view));
-    if (arguments.has("only")) item["events"] = events_about(*view.receipt, Address::of(arguments.bytes("address")));
+    if (arguments.has("only")) item.update(events_about(*view.receipt, Address::of(arguments.bytes("address"))));
     return {};
   };
   const std::size_t step = std::max<std::size_t>(count, kPageCountDefault);  // Each step reads its blocks again.

@@ -154,7 +154,8 @@ std::span<const Task> all_tasks() {
       {"proposal-new", organisation, dangerous, "proposal new $DIR",
        {positional("change", choice, "setting governor rates threshold node remove-node deployers deployer admin "
                                      "account mint vote-computer committee-rules"),
-        list(positional("arguments")), kGroup, kForce, kLoseHistory, kIrreversible}},
+        list(positional("arguments")), kGroup, {"expiry", name, "--expiry={}"}, {"expiry_blocks", number, "--expiry-blocks={}"},
+        kForce, kLoseHistory, kIrreversible}},
       {"proposal-vote", organisation, dangerous, "proposal vote $DIR",
        {kProposal, kGroup, {"against", flag, "--against"}, kForce, kLoseHistory, kIrreversible}},
       {"proposal-withdraw", organisation, dangerous, "proposal withdraw $DIR", {kProposal, kGroup}},
