@@ -1,6 +1,7 @@
 <!-- SPDX-License-Identifier: Apache-2.0 -->
 <!-- Copyright the Hanse authors -->
 <script setup lang="ts">
+import { colourOf } from '../api/verdict';
 import { t } from '../text/language';
 import type { JobSummary } from './tasks';
 
@@ -9,6 +10,8 @@ defineProps<{ state: JobSummary['state'] }>();
 
 <template>
   <span v-if="state === 'running'" class="tag warning">{{ t('Running', '执行中') }}</span>
-  <span v-else-if="state === 'succeeded'" class="tag good">{{ t('Finished', '已完成') }}</span>
-  <span v-else class="tag error">{{ t('Failed', '失败') }}</span>
+  <!-- A command exits with 0 only if its verdict is "passed". Its output says what an incomplete check left out. -->
+  <span v-else class="tag" :class="colourOf({ verdict: state === 'succeeded' ? 'passed' : 'failed' })">{{
+    state === 'succeeded' ? t('Finished', '已完成') : t('Failed', '失败')
+  }}</span>
 </template>

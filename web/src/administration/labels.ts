@@ -39,6 +39,8 @@ const LABELS: Record<string, { label: Text; hint?: Text | string; isAdvanced?: b
     isAdvanced: true,
   },
   epoch_sealers: { label: ['Active sealers (rPBFT)', '每轮共识节点数（rPBFT）'], hint: '4', isAdvanced: true },
+  expiry: { label: ['Voting period', '投票期限'], hint: ['Default: 7d', '默认 7d'], isAdvanced: true },
+  expiry_blocks: { label: ['Voting period in blocks', '投票期限（区块数）'], hint: '604800', isAdvanced: true },
   force: {
     label: ['Force, even if a group or channel loses its quorum and stalls', '强制执行：即使群组或通道将因此停止出块'],
     isAdvanced: true,

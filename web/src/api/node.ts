@@ -25,16 +25,11 @@ export const statusError = ref('');
 
 export const isHidden = ref(document.hidden);
 /** The tab has been hidden since the status was read. */
-export const isStatusOld = ref(false);
-/** The status is recent, and the node has confirmed that it has the group's latest block. */
-export const isCurrent = computed(
-  () =>
-    !isOffline.value &&
-    !isStatusOld.value &&
-    !statusError.value &&
-    status.value !== undefined &&
-    !status.value.is_stale,
-);
+const isStatusOld = ref(false);
+/** The status is recent. */
+export const isAnswering = computed(() => !isOffline.value && !isStatusOld.value && !statusError.value);
+/** The node has also confirmed that it has the group's latest block. */
+export const isCurrent = computed(() => isAnswering.value && status.value !== undefined && !status.value.is_stale);
 
 export const labels = shallowRef(new Map<string, string>());
 /** Changes with every new block, and not with each answer. */

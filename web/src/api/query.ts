@@ -3,7 +3,7 @@
 // Every read of a component is a query, and everything that it does is an action. The result of either belongs to the
 // inputs, the user and the connection that produced it. Other inputs, another user or another group clear it. While it
 // may be out of date, the whole page is grey and shows no green (see `greyPageWhile`).
-import { computed, onScopeDispose, ref, shallowReactive, watch, watchEffect, type Ref, type WatchSource } from 'vue';
+import { onScopeDispose, ref, shallowReactive, watch, watchSyncEffect, type Ref, type WatchSource } from 'vue';
 import { messageOf } from '../text/format';
 import { ApiError, generation, isOffline, restarts, userChanges, type Arguments } from './client';
 import { callGroup, group, head, indexProgress, isHidden } from './node';
@@ -14,10 +14,17 @@ const RETRY_MS = 2_000;
 /** The queries whose value has not been confirmed since the connection was interrupted or the tab was hidden. */
 const outdated = shallowReactive(new Set<object>());
 
-/** Greys the page while any query is out of date, and while the condition is true. */
-export function greyPageWhile(condition: () => boolean): void {
-  const isGrey = computed(() => isOffline.value || outdated.size > 0 || condition());
-  watchEffect(() => document.documentElement.toggleAttribute('data-outdated', isGrey.value), { flush: 'sync' });
+/** What the page shows may be out of date, so it must not claim that all is well or that something does not exist. */
+export const isGrey = ref(false);
+
+/** Greys the page while the server is offline or any query is out of date, and while the condition is true. */
+export function greyPageWhile(condition = () => false): void {
+  watchSyncEffect(() => {
+    isGrey.value = document.documentElement.toggleAttribute(
+      'data-outdated',
+      isOffline.value || outdated.size > 0 || condition(),
+    );
+  });
 }
 
 export interface Query<Value> {
@@ -30,10 +37,10 @@ export interface Query<Value> {
 }
 
 /** When to read again for the same inputs. */
-export interface Refresh {
+export interface Refresh<Value> {
   on?: WatchSource[];
   /** The pause between reads. With 0, there is no polling. */
-  everyMs?: number | (() => number);
+  everyMs?: number | ((value?: NoInfer<Value>) => number);
   whileHidden?: boolean;
 }
 
@@ -44,10 +51,10 @@ export interface Refresh {
 export function useQuery<Value>(
   read: (isWanted: () => boolean) => Promise<Value>,
   inputs: WatchSource[] = [],
-  { on = [], everyMs = 0, whileHidden = false }: Refresh = {},
+  { on = [], everyMs = 0, whileHidden = false }: Refresh<Value> = {},
 ): Query<Value> {
   const query: Query<Value> = shallowReactive({ value: undefined, error: '', isBusy: false, reload });
-  const pauseMs = typeof everyMs === 'number' ? () => everyMs : everyMs;
+  const pauseMs = (): number => (typeof everyMs === 'number' ? everyMs : everyMs(query.value));
   let origin = 0, // Counts the changes that invalidate a read under way.
     isDue = false,
     isInterrupted = false,

@@ -2,13 +2,15 @@
 <!-- Copyright the Hanse authors -->
 <script setup lang="ts">
 // Says whether entries are missing or altered, and compares the log with a checkpoint (its head) that the reader saved.
-import { computed, ref, shallowRef, watch } from 'vue';
+import { computed, ref, watch } from 'vue';
 import { call } from '../api/client';
 import { command, folder } from '../api/equivalents';
 import { session } from '../api/node';
 import { useAction, useQuery } from '../api/query';
+import type { Verdict } from '../api/types';
 import ErrorNote from '../components/ErrorNote.vue';
 import TextField from '../components/TextField.vue';
+import VerdictNote from '../components/VerdictNote.vue';
 import { download } from '../text/files';
 import { count, visible } from '../text/format';
 import { t } from '../text/language';
@@ -45,16 +47,23 @@ const isOnlyLoss = computed(
   () => !!check.value?.unacknowledged_loss && check.value.problem.endsWith(check.value.unacknowledged_loss),
 );
 const earlier = ref(''),
-  compared = shallowRef<Verification>(),
-  comparison = useAction();
-watch(earlier, () => {
-  compared.value = undefined;
+  comparison = useAction<Verification>([earlier, () => props.process]);
+const compared = computed(() => comparison.value);
+const compare = (): Promise<void> =>
+  comparison.run(() => call('audit-verify', { process: props.process, head: earlier.value }));
+
+// The notes below the verdict say what is missing.
+const verdict = computed((): Partial<Verdict> => {
+  const {
+    is_partial: isPartial,
+    first_sequence: first,
+    dropped_events: dropped,
+    gaps,
+    write_error: error,
+  } = check.value!;
+  return { verdict: isPartial || first > 1 || dropped || gaps || error ? 'incomplete' : 'passed' };
 });
 
-const compare = (): Promise<void> =>
-  comparison.run(async () => {
-    compared.value = await call<Verification>('audit-verify', { process: props.process, head: earlier.value });
-  });
 const reason = ref(''),
   acknowledgement = useAction();
 const acknowledge = (): Promise<void> =>
@@ -92,7 +101,7 @@ const saveCheckpoint = (): void =>
           )
         }}
       </p>
-      <p v-else-if="check.value.records" class="note good">
+      <VerdictNote v-else-if="check.value.records" :of="verdict">
         <strong>{{ t(`Entries ${range} are intact.`, `第 ${range} 条记录完好。`) }}</strong>
         {{
           t(
@@ -100,7 +109,7 @@ const saveCheckpoint = (): void =>
             '每条记录都包含前一条的指纹，修改或删除其中任何一条都会在此显示。',
           )
         }}
-      </p>
+      </VerdictNote>
       <p v-else-if="check.value.is_recording" class="note warning">
         {{
           t(

@@ -1,16 +1,16 @@
 <!-- SPDX-License-Identifier: Apache-2.0 -->
 <!-- Copyright the Hanse authors -->
 <script setup lang="ts">
-import { computed, onScopeDispose, ref, shallowRef, watch } from 'vue';
-import { generation, type Arguments } from '../api/client';
+import { computed, ref, shallowRef, watch } from 'vue';
+import { type Arguments } from '../api/client';
 import { consoleCommand, request } from '../api/equivalents';
-import { useAction } from '../api/query';
+import { useAction, useQuery } from '../api/query';
 import ChoiceField from '../components/ChoiceField.vue';
 import ErrorNote from '../components/ErrorNote.vue';
 import SameAs from '../components/SameAs.vue';
 import TextField from '../components/TextField.vue';
 import { download } from '../text/files';
-import { count, messageOf } from '../text/format';
+import { count } from '../text/format';
 import { t } from '../text/language';
 import { NButton } from '../ui';
 import { entriesAsCsv, findEntries, type Found } from './entries';
@@ -43,13 +43,7 @@ const kinds = computed(() => [
   ['read', t('Reads', '读取')],
 ]);
 
-const filter = shallowRef<Arguments>({}),
-  found = shallowRef<Found>(),
-  error = ref(''),
-  isLoading = ref(false);
-const exporting = useAction();
-let searchCount = 0; // Only the latest search may show its results.
-onScopeDispose(() => searchCount++);
+const filter = shallowRef<Arguments>({});
 
 /** Returns midnight in the browser's time zone, `offset` days after the date. */
 function midnight(date: string, offset: number): string | undefined {
@@ -64,27 +58,6 @@ function timeRange(): Arguments {
   return period.value === 'all' ? {} : { since: new Date(Date.now() - Number(period.value) * DAY_MS).toISOString() };
 }
 
-async function load(shown?: Found): Promise<void> {
-  const id = ++searchCount,
-    isCurrent = (): boolean => id === searchCount;
-  isLoading.value = true;
-  error.value = '';
-  try {
-    const more = await findEntries(filter.value, shown?.older ?? null, PAGE_SIZE, isCurrent);
-    if (isCurrent())
-      found.value = {
-        items: [...(shown?.items ?? []), ...more.items],
-        older: more.older,
-        damaged_lines: (shown?.damaged_lines ?? 0) + more.damaged_lines,
-      };
-  } catch (failure) {
-    if (!isCurrent()) return;
-    error.value = messageOf(failure);
-    found.value = shown;
-  }
-  if (isCurrent()) isLoading.value = false;
-}
-
 function search(): void {
   filter.value = {
     process: props.process,
@@ -93,9 +66,25 @@ function search(): void {
     caller: caller.value.trim() || undefined,
     text: text.value.trim() || undefined,
   };
-  void load();
 }
-watch([period, firstDay, lastDay, kind, generation], search, { immediate: true });
+watch([period, firstDay, lastDay, kind], search, { immediate: true });
+
+const entries = useQuery(isWanted => findEntries(filter.value, null, PAGE_SIZE, isWanted), [filter]);
+const found = computed(() => entries.value);
+const extending = useAction([filter]),
+  exporting = useAction([filter]);
+
+const showOlder = (shown: Found): Promise<void> =>
+  extending.run(async () => {
+    const isWanted = (): boolean => entries.value === shown;
+    const more = await findEntries(filter.value, shown.older, PAGE_SIZE, isWanted);
+    if (isWanted())
+      entries.value = {
+        items: [...shown.items, ...more.items],
+        older: more.older,
+        damaged_lines: shown.damaged_lines + more.damaged_lines,
+      };
+  });
 
 function submit(): void {
   search();
@@ -122,7 +111,7 @@ const exportAll = (): Promise<void> =>
 </script>
 
 <template>
-  <section class="panel" data-entries :aria-busy="isLoading">
+  <section class="panel" data-entries :aria-busy="entries.isBusy || extending.isBusy">
     <h2>{{ t('Who did what?', '谁做了什么？') }}</h2>
     <form class="row fields" @submit.prevent="submit">
       <ChoiceField v-model="period" :label="t('Period', '时间范围')" :choices="periods" />
@@ -145,7 +134,7 @@ const exportAll = (): Promise<void> =>
       <TextField v-model="text" :label="t('Contains', '包含')" :hint="t('Any text', '任意文字')" />
       <NButton type="primary" attr-type="submit">{{ t('Search', '搜索') }}</NButton>
     </form>
-    <ErrorNote :error="error" />
+    <ErrorNote :error="entries.error || extending.error" />
     <p v-if="found?.damaged_lines" class="note error" role="alert">
       {{
         t(
@@ -174,7 +163,7 @@ const exportAll = (): Promise<void> =>
       }}
     </p>
     <div v-if="found?.older || found?.items.length" class="row">
-      <NButton v-if="found.older" size="small" :disabled="isLoading" @click="load(found)">{{
+      <NButton v-if="found.older" size="small" :disabled="extending.isBusy" @click="showOlder(found)">{{
         t('Show older entries', '显示更早的记录')
       }}</NButton>
       <span v-else class="faint">{{

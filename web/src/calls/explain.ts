@@ -2,7 +2,7 @@
 // Copyright the Hanse authors
 // Builds the tree of calls inside a transaction or proposal. The input data says which calls were requested, and the
 // trace says what became of each. Without a trace, the results come from the receipt.
-import { decode, encode, encodeCall, signatureOf, type Decoded, type Entry } from '../abi/coding';
+import { decode, encode, encodeCall, entryOf, selectorOf, signatureOf, type Decoded, type Entry } from '../abi/coding';
 import { contractAt, revertReason } from '../abi/contracts';
 import { abiAt, decodeCallAt } from '../abi/history';
 import { textIn, typeOf } from '../abi/values';
@@ -209,13 +209,17 @@ async function reasonOf(step: Step, { at, trace }: Run, message = ''): Promise<s
   return own.includes(cause) ? own : `${own} (${t('inner call', '内部调用')}: ${cause})`;
 }
 
+function failIfFalse(step: Step): void {
+  const returnsSuccess = RETURN_SUCCESS.some(one => step.data.startsWith(selectorOf(entryOf(`function ${one}`))));
+  if (step.outcome === 'succeeded' && returnsSuccess && step.output === FALSE)
+    Object.assign(step, { outcome: 'failed', reason: t('the token returned false', '代币合约返回了 false') });
+}
+
 async function describe(step: Step, run: Run): Promise<void> {
   step.decoded = await decodeCallAt(step.to, step.data, run.at);
   step.hasNoCode = await lacksCode(step, run);
   if (step.outcome === 'failed') step.reason = await reasonOf(step, run, step.frame?.error);
-  const returnsSuccess = step.decoded && RETURN_SUCCESS.includes(signatureOf(step.decoded.entry));
-  if (step.outcome === 'succeeded' && returnsSuccess && step.output === FALSE)
-    Object.assign(step, { outcome: 'failed', reason: t('the token returned false', '代币合约返回了 false') });
+  failIfFalse(step);
 }
 
 async function expand(parent: Step, run: Run, wrapped = unwrap(parent.data), depth = 0): Promise<Step> {
@@ -235,6 +239,27 @@ async function expand(parent: Step, run: Run, wrapped = unwrap(parent.data), dep
 
 const someStep = (step: Step, test: (step: Step) => unknown): boolean =>
   Boolean(test(step)) || (step.steps ?? []).some(one => someStep(one, test));
+
+/** Returns why a transaction with a successful receipt may not have had its effect, or an empty string. */
+export function doubtAbout({ root, inner }: Explanation): string {
+  if (root.outcome === 'failed')
+    return t('The transaction ran, but the token returned false.', '交易已执行，但代币合约返回了 false。');
+  return {
+    'succeeded': '',
+    'failed': t(
+      'The transaction ran, but at least one call inside it had no effect.',
+      '交易已执行，但其中至少一个调用未生效。',
+    ),
+    'no-code': t(
+      'A call went to an address without code, so its function did not run. Any attached coins were paid.',
+      '有调用发往了没有代码的地址，因此其函数未执行；附带的原生币已支付。',
+    ),
+    'unknown': t(
+      'The transaction ran, but the results of its inner calls are unknown.',
+      '交易已执行，但内部调用的结果未知。',
+    ),
+  }[inner];
+}
 
 export async function explainTransaction(tx: Transaction, recipient: string | null): Promise<Explanation> {
   const run: Run = { at: tx, events: tx.events ?? [], stepsLeft: STEPS_MAX };
@@ -261,6 +286,7 @@ export async function explainTransaction(tx: Transaction, recipient: string | nu
   if (root.hasNoCode) root.decoded = await decodeCallAt(to, root.data, tx);
   else await expand(root, run);
   if (tx.status) root.reason = await reasonOf(root, run, tx.message);
+  failIfFalse(root);
   const hasFailure =
     tx.reported_failures ||
     run.trace?.caught_failures ||

@@ -2,8 +2,9 @@
 <!-- Copyright the Hanse authors -->
 <script setup lang="ts">
 // A form for one method of /api/v1. Fields that stay empty are left out, so they keep their stored values.
-import { computed, reactive, watch } from 'vue';
-import { call, type Arguments } from '../api/client';
+// The slot shows the answer, until the user edits the form.
+import { computed, reactive, ref, watch } from 'vue';
+import { change, type Arguments } from '../api/client';
 import { consoleCommand, request } from '../api/equivalents';
 import { useAction } from '../api/query';
 import { t } from '../text/language';
@@ -31,7 +32,7 @@ const props = defineProps<{
   command?: (given: Arguments) => string;
   stored?: (name: string) => object | undefined; // Finds the record that the form would change.
 }>();
-const emit = defineEmits<{ done: [answer: unknown] }>();
+const emit = defineEmits<{ done: [] }>();
 
 const initialOf = (field: FormField): string => field.first ?? [field.choices?.[0] ?? ''].flat()[0];
 const values = reactive(Object.fromEntries(props.fields.map(field => [field.name, initialOf(field)])));
@@ -54,13 +55,23 @@ const given = computed(() => ({
   ...Object.fromEntries(dropped.value.map(field => [field.name, ''])),
   ...Object.fromEntries(shown.value.map(field => [field.name, values[field.name] || undefined])),
 }));
-const action = useAction();
+// The form changes some values itself after it is sent, so only the user's edits count as a change of inputs.
+const editCount = ref(0);
+const action = useAction<{ answer: unknown; given: Arguments }>([editCount, () => JSON.stringify(props.fixed)]);
+
+function noteEdit(name: string): void {
+  edited.add(name);
+  editCount.value++;
+}
 
 const submit = (): Promise<void> =>
   action.run(async () => {
-    emit('done', await call(props.method, given.value));
+    const sent = given.value,
+      answer = await change(props.method, sent);
+    emit('done');
     for (const field of props.fields) if (field.type === 'password') values[field.name] = '';
     edited.clear();
+    return { answer, given: sent };
   });
 </script>
 
@@ -73,7 +84,7 @@ const submit = (): Promise<void> =>
           v-model="values[field.name]"
           :label="field.label"
           :choices="field.choices"
-          @change="edited.add(field.name)" />
+          @change="noteEdit(field.name)" />
         <TextField
           v-else
           v-model="values[field.name]"
@@ -81,12 +92,14 @@ const submit = (): Promise<void> =>
           :hint="field.hint"
           :type="field.type"
           :autocomplete="field.type === 'password' ? 'new-password' : 'off'"
-          @update:model-value="edited.add(field.name)" />
+          @update:model-value="noteEdit(field.name)" />
       </template>
       <NButton type="primary" attr-type="submit" :disabled="action.isBusy">{{ button }}</NButton>
     </div>
     <ErrorNote :error="action.error" />
-    <p v-if="action.isDone" class="good" role="status">{{ t('Done.', '操作成功。') }}</p>
+    <slot v-if="action.value" v-bind="action.value">
+      <p class="good" role="status">{{ t('Done.', '操作成功。') }}</p>
+    </slot>
     <SameAs :command="command?.(given) ?? consoleCommand(method, given)" :request="request(method, given)" />
   </form>
 </template>

@@ -13,6 +13,7 @@ import { cut, visible } from '../text/format';
 import { t } from '../text/language';
 import AddressLink from './AddressLink.vue';
 import ChoiceField from './ChoiceField.vue';
+import CutOffNote from './CutOffNote.vue';
 import ErrorNote from './ErrorNote.vue';
 import SendButton from './SendButton.vue';
 import TextField from './TextField.vue';
@@ -32,6 +33,7 @@ const rules = computed(() => [
   t('All except denylisted accounts', '仅禁止黑名单调用'),
 ]);
 
+const LISTED_MAX = 200;
 const state = useQuery(
   async () => ({
     administrator: (await read<[string]>(PERMISSIONS, 'getAdmin(address) returns (address)', props.address))[0],
@@ -84,9 +86,17 @@ const order = (name: string, ...values: (string | bigint)[]): Order =>
       <dt>{{ t('Policy', '策略') }}</dt>
       <dd data-rule>{{ rules[Number(rights.value[0])] }}</dd>
       <dt>{{ t('Allowlist', '白名单') }}</dt>
-      <dd class="row"><AddressLink v-for="one in rights.value[1].slice(0, 200)" :key="one" :address="`0x${one}`" /></dd>
+      <dd class="row">
+        <AddressLink v-for="one in rights.value[1].slice(0, LISTED_MAX)" :key="one" :address="`0x${one}`" /><CutOffNote
+          :shown="LISTED_MAX"
+          :total="rights.value[1].length" />
+      </dd>
       <dt>{{ t('Denylist', '黑名单') }}</dt>
-      <dd class="row"><AddressLink v-for="one in rights.value[2].slice(0, 200)" :key="one" :address="`0x${one}`" /></dd>
+      <dd class="row">
+        <AddressLink v-for="one in rights.value[2].slice(0, LISTED_MAX)" :key="one" :address="`0x${one}`" /><CutOffNote
+          :shown="LISTED_MAX"
+          :total="rights.value[2].length" />
+      </dd>
     </dl>
     <div class="columns">
       <div class="stack">

@@ -1,6 +1,7 @@
 <!-- SPDX-License-Identifier: Apache-2.0 -->
 <!-- Copyright the Hanse authors -->
 <script setup lang="ts">
+import { isGrey } from '../api/query';
 import { t } from '../text/language';
 
 /** `count` is undefined until the rows are known. */
@@ -24,5 +25,8 @@ defineProps<{ label: string; heads: string[]; count: number | undefined; empty?:
       </tbody>
     </table>
   </div>
+  <p v-else-if="count === 0 && isGrey" class="empty">
+    {{ t('This list was empty when it was last read.', '上次读取时此列表为空。') }}
+  </p>
   <p v-else-if="count === 0" class="empty">{{ empty ?? t('No data.', '暂无数据。') }}</p>
 </template>

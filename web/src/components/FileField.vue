@@ -2,7 +2,7 @@
 <!-- Copyright the Hanse authors -->
 <script setup lang="ts">
 import { useAction } from '../api/query';
-import { readText } from '../text/files';
+import { readFilledText } from '../text/files';
 import ErrorNote from './ErrorNote.vue';
 
 /** `take` receives the file's text, `open` the file itself, and `openAll` several files. The field shows any error that they throw. */
@@ -28,7 +28,7 @@ function read(event: Event): void {
       ? props.openAll(files)
       : props.open
         ? props.open(file)
-        : props.take?.(await readText(file), file.name);
+        : props.take?.(await readFilledText(file), file.name);
   reading = reading.then(() => action.run(open));
 }
 </script>

@@ -17,6 +17,7 @@ import { inBaseUnits, returnsAmount, suffixOf, takesAmount } from '../tokens/amo
 import { tokenAt } from '../tokens/metadata';
 import TokenAmount from '../tokens/TokenAmount.vue';
 import { NButton } from '../ui';
+import CutOffNote from './CutOffNote.vue';
 import ErrorNote from './ErrorNote.vue';
 import EventItem from './EventItem.vue';
 import SameAs from './SameAs.vue';
@@ -28,9 +29,8 @@ import ValueList from './ValueList.vue';
 const props = defineProps<{ address: string; entry: Entry }>();
 const typed = shallowRef<Typed[]>(props.entry.inputs.map(one => blank(one))),
   wei = ref('');
-const answer = shallowRef<Shown[]>(),
-  last = shallowRef<Transaction>(),
-  action = useAction();
+const EVENTS_MAX = 10;
+const action = useAction<Shown[]>([typed, () => account.value?.address]);
 
 const token = useQuery(async () =>
   takesAmount(props.entry) || returnsAmount(props.entry) ? tokenAt(props.address) : null,
@@ -50,21 +50,16 @@ const asked = (): unknown[] => [
 ];
 const order = (): Order =>
   orderOf(props.address, props.entry, values(), valueOf({ name: 'wei', type: 'uint256' }, wei.value || '0') as bigint);
-const show = (output: string): void => {
-  answer.value = shown(props.entry.outputs, decode(props.entry.outputs, output));
-};
+const valuesIn = (output: string): Shown[] => shown(props.entry.outputs, decode(props.entry.outputs, output));
 
 const ask = (): Promise<void> =>
   action.run(async () => {
-    answer.value = undefined;
     const abi = await abiOf(props.address);
-    show(await explained(web3<string>('eth_call', ...asked()), abi));
+    return valuesIn(await explained(web3<string>('eth_call', ...asked()), abi));
   });
 
-function showDecided(transaction: Transaction): void {
-  last.value = transaction;
-  if (transaction.output !== '0x') show(transaction.output);
-}
+// Output that does not match the ABI is an error of the transaction.
+const checkOutput = ({ output }: Transaction): Shown[] => (output === '0x' ? [] : valuesIn(output));
 
 const amount = computed(() => {
   try {
@@ -97,11 +92,8 @@ const same = computed(() => {
     return undefined;
   }
 });
-if (onlyReads(props.entry))
-  watch(typed, () => {
-    answer.value = undefined;
-  });
-if (onlyReads(props.entry) && !props.entry.inputs.length) void ask();
+
+if (onlyReads(props.entry) && !props.entry.inputs.length) watch(() => account.value?.address, ask, { immediate: true });
 </script>
 
 <template>
@@ -137,23 +129,21 @@ if (onlyReads(props.entry) && !props.entry.inputs.length) void ask();
       </div>
       <ErrorNote :error="action.error" />
       <SameAs v-if="same" v-bind="same" />
+      <div aria-live="polite" data-answer>
+        <ValueList v-if="action.value" :values="action.value" />
+        <p v-if="action.value && unit && returnsAmount(entry)" class="wraps">
+          = <TokenAmount :of="{ token: address, standard: 'ERC-20', amount: BigInt(action.value[0].text) }" />
+        </p>
+      </div>
     </template>
-    <SendButton
-      v-else
-      :button="t('Send', '发送')"
-      :order="order"
-      :after="showDecided"
-      @begin="answer = last = undefined" />
-    <div aria-live="polite" data-answer>
-      <ValueList v-if="answer" :values="answer" />
-      <p v-if="answer && unit && returnsAmount(entry)" class="wraps">
-        = <TokenAmount :of="{ token: address, standard: 'ERC-20', amount: BigInt(answer[0].text) }" />
-      </p>
-    </div>
-    <EventItem
-      v-for="event in last?.events?.slice(0, 10)"
-      :key="`${last?.hash} ${event.place}`"
-      :event="event"
-      :at="last" />
+    <SendButton v-else v-slot="{ transaction }" :button="t('Send', '发送')" :order="order" :after="checkOutput">
+      <div data-answer><ValueList :values="checkOutput(transaction)" /></div>
+      <EventItem
+        v-for="event in transaction.events?.slice(0, EVENTS_MAX)"
+        :key="event.place"
+        :event="event"
+        :at="transaction" />
+      <CutOffNote :shown="EVENTS_MAX" :total="transaction.event_count" />
+    </SendButton>
   </form>
 </template>

@@ -2,14 +2,16 @@
 <!-- Copyright the Hanse authors -->
 <script setup lang="ts">
 // Signs and sends what a form wants, and shows what became of it. Inside a <form>, Enter presses it unless it is plain.
+// The slot shows more of a confirmed transaction, until the form changes.
 import { computed, shallowRef } from 'vue';
 import { RouterLink } from 'vue-router';
-import { abiOf, revertReason } from '../abi/contracts';
+import { abiOf, recipientOf, revertReason } from '../abi/contracts';
 import { describeReturnCode } from '../abi/return-codes';
 import { request } from '../api/equivalents';
 import { group, link, may, status } from '../api/node';
 import { useAction } from '../api/query';
 import type { Transaction } from '../api/types';
+import { doubtAbout, explainTransaction } from '../calls/explain';
 import { account } from '../keys/accounts';
 import { decided, submit, type Order, type Submitted } from '../keys/send';
 import { short } from '../text/format';
@@ -26,8 +28,7 @@ const props = defineProps<{
   isPlain?: boolean;
 }>();
 const emit = defineEmits<{ begin: [] }>();
-const action = useAction(),
-  isSimulating = shallowRef(false);
+const isSimulating = shallowRef(false);
 const sent = shallowRef<Submitted & { order: Order }>();
 // The second click of a double click can arrive after the block. It must not send the same order again.
 const justSent = shallowRef<string>();
@@ -39,6 +40,15 @@ const wanted = computed(() => {
   } catch {
     return undefined;
   }
+});
+const action = useAction<Transaction>([
+  () => wanted.value?.command,
+  () => wanted.value?.data,
+  () => account.value?.address,
+]);
+const state = computed(() => {
+  if (action.isDone) return t('Confirmed:', '已确认：');
+  return action.isBusy || action.error ? t('Submitted:', '已提交：') : t('Previous transaction:', '上一笔交易：');
 });
 const sameRequest = computed(() => {
   const isSent =
@@ -54,10 +64,11 @@ const sameRequest = computed(() => {
 async function check(order: Order, found: Transaction): Promise<void> {
   if (found.status !== 0)
     throw new Error((await revertReason(order.abi ?? (await abiOf(found.to)), found.output)) || found.message);
-  if (found.reported_failures)
-    throw new Error(t('The transaction ran, but an inner call failed.', '交易已执行，但有内部调用失败。'));
+
   const rejection = order.answersCode && describeReturnCode(found.output);
   if (rejection) throw new Error(rejection);
+  const doubt = doubtAbout(await explainTransaction(found, await recipientOf(found)));
+  if (doubt) throw new Error(doubt);
 }
 
 const send = (): Promise<void> =>
@@ -79,6 +90,7 @@ const send = (): Promise<void> =>
     setTimeout(() => (justSent.value = undefined), DOUBLE_CLICK_MS);
     await check(order, found);
     await props.after?.(found);
+    return found;
   });
 </script>
 
@@ -99,9 +111,7 @@ const send = (): Promise<void> =>
       }}</span>
       <RouterLink v-else-if="!account" :to="link('keys')">{{ t('Add a key first', '请先添加私钥') }}</RouterLink>
       <span v-if="sent" role="status">
-        <span :class="{ good: action.isDone }">{{
-          action.isDone ? t('Confirmed:', '已确认：') : t('Submitted:', '已提交：')
-        }}</span>
+        <span :class="{ good: action.isDone }">{{ state }}</span>
         {{ ' '
         }}<RouterLink class="mono" :to="link(`transaction/${sent.hash}`)" :title="sent.hash">{{
           short(sent.hash)
@@ -118,5 +128,6 @@ const send = (): Promise<void> =>
       {{ t('The simulation failed, so no transaction was sent.', '模拟执行失败，因此未发送交易。') }}
     </p>
     <SameAs v-if="wanted" :command="wanted.command" :request="sameRequest" />
+    <slot v-if="action.value" :transaction="action.value" />
   </div>
 </template>

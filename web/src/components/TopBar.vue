@@ -18,8 +18,9 @@ const text = ref(''),
   input = ref<InstanceType<typeof NInput>>();
 const chosen = (event: Event): string => (event.target as HTMLSelectElement).value;
 
+// Searching for the same text again starts a new search.
 function search(): void {
-  if (text.value.trim()) void router.push({ path: link('search'), query: { text: text.value.trim() } });
+  if (text.value.trim()) void router.push({ path: link('search'), query: { text: text.value.trim() }, force: true });
   text.value = '';
 }
 

@@ -1,24 +1,25 @@
 <!-- SPDX-License-Identifier: Apache-2.0 -->
 <!-- Copyright the Hanse authors -->
 <script setup lang="ts">
-import { computed, shallowRef } from 'vue';
+import { computed } from 'vue';
 import { useAction } from '../api/query';
 import ErrorNote from '../components/ErrorNote.vue';
 import SameAs from '../components/SameAs.vue';
 import { time, visible } from '../text/format';
 import { t } from '../text/language';
 import { NButton } from '../ui';
+import { view } from './draft';
+import { run } from './run';
 import { call } from './session';
 import StateTag from './StateTag.vue';
 import type { CheckReport } from './types';
 
-const report = shallowRef<CheckReport & { at: number }>(),
-  checking = useAction();
-
-async function check(): Promise<void> {
-  report.value = undefined;
-  report.value = { ...(await call<CheckReport>('check')), at: Date.now() };
-}
+const checking = useAction<CheckReport & { at: number }>([() => view.value?.revision, () => run.value?.id]);
+const report = computed(() => checking.value);
+const check = async (): Promise<CheckReport & { at: number }> => ({
+  ...(await call<CheckReport>('check')),
+  at: Date.now(),
+});
 
 // Findings without a host concern the whole deployment.
 const subjects = computed(() =>

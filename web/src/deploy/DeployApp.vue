@@ -58,7 +58,7 @@ addEventListener('focus', () => {
 watchEffect(() => {
   document.title = `${page.value.title} · Hanse`;
 });
-greyPageWhile(() => false);
+greyPageWhile();
 void load();
 </script>
 

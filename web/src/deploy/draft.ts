@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// The unsaved changes to deploy.ini. They stay in the browser, across reloads, until they are saved or discarded. The
+// The unsaved changes to deploy.ini. They stay in the tab, across reloads, until they are saved or discarded. The
 // server applies them to the file's bytes and validates the result.
 import { computed, ref, shallowRef, watch } from 'vue';
 import { messageOf } from '../text/format';
@@ -69,7 +69,7 @@ export async function refreshView(): Promise<void> {
 }
 
 export function restoreDraft(): Promise<void> {
-  draft.value = stored(storageKey(), emptyDraft());
+  draft.value = stored(storageKey(), stored(storageKey(), emptyDraft()), sessionStorage);
   return refreshView();
 }
 
@@ -82,7 +82,13 @@ function change(next: Partial<Draft>): void {
   clearTimeout(previewTimer);
   previewTimer = setTimeout(refreshView, PREVIEW_DELAY_MS);
 }
-watch(draft, value => localStorage.setItem(storageKey(), JSON.stringify(value)));
+
+// Each tab keeps its own draft. A new tab starts with the last one edited, so that closing the browser loses nothing.
+watch(draft, (value, before) => {
+  sessionStorage.setItem(storageKey(), JSON.stringify(value));
+  if (isDirty.value || localStorage.getItem(storageKey()) === JSON.stringify(before))
+    localStorage.setItem(storageKey(), JSON.stringify(value));
+});
 
 /** Sets a key, or removes it if `value` is null. An edit that restores the original value is dropped. */
 export function setValue(section: string, key: string, value: string | null): void {

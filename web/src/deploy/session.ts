@@ -44,9 +44,9 @@ export async function signIn(): Promise<void> {
 }
 
 /** Returns a value that the page stored as JSON, or `fallback`. */
-export function stored<Value>(key: string, fallback: Value): Value {
+export function stored<Value>(key: string, fallback: Value, storage = localStorage): Value {
   try {
-    return JSON.parse(localStorage.getItem(key) ?? 'null') ?? fallback;
+    return JSON.parse(storage.getItem(key) ?? 'null') ?? fallback;
   } catch {
     return fallback;
   }

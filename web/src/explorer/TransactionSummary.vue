@@ -13,7 +13,13 @@ import { t } from '../text/language';
 import TokenAmount from '../tokens/TokenAmount.vue';
 import { transfersIn } from '../tokens/transfers';
 
-const props = defineProps<{ tx: Transaction; method?: string; inner?: Explanation['inner']; hasNoCode?: boolean }>();
+const props = defineProps<{
+  tx: Transaction;
+  method?: string;
+  inner?: Explanation['inner'];
+  hasNoCode?: boolean;
+  isRejected?: boolean;
+}>();
 
 // A contract can emit any event, so a transfer describes the transaction only if the sender asked that token for one.
 const transfer = computed(() => {
@@ -27,7 +33,7 @@ const transfer = computed(() => {
     ? first
     : undefined;
 });
-const hasFailed = computed(() => Boolean(props.tx.status || builtInRejection(props.tx)));
+const hasFailed = computed(() => Boolean(props.tx.status || props.isRejected || builtInRejection(props.tx)));
 const amount = computed(() => coinAmount(BigInt(props.tx.value)));
 const level = computed(() => {
   if (props.tx.block === null) return 'warning';

@@ -13,13 +13,10 @@ import { t } from '../text/language';
 import { hasExecutionV2 } from './changes';
 import { isTimed, VOTING_BLOCKS } from './committee';
 
-const address = ref(''),
-  isUndecided = ref(false);
+const address = ref('');
 const period = (): string =>
   isTimed() ? t('7 days', '7 天') : t(`${count(VOTING_BLOCKS)} blocks`, `${count(VOTING_BLOCKS)} 个区块`);
-const noteOutcome = ({ output }: { output: string }): void => {
-  isUndecided.value = BigInt(output) === 1n;
-};
+
 const order = (isFrozen: boolean): Order =>
   builtInOrder(ACCOUNTS, known('setAccountStatus'), [parseAddress(address.value), BigInt(isFrozen)]);
 </script>
@@ -43,23 +40,19 @@ const order = (isFrozen: boolean): Order =>
   </p>
   <TextField v-model="address" :label="t('Address', '地址')" hint="0x…" />
   <SendButton
+    v-for="isFrozen in [true, false]"
+    :key="String(isFrozen)"
+    v-slot="{ transaction }"
     is-plain
-    :button="t('Freeze', '冻结')"
-    :order="() => order(true)"
-    :after="noteOutcome"
-    @begin="isUndecided = false" />
-  <SendButton
-    is-plain
-    :button="t('Unfreeze', '解冻')"
-    :order="() => order(false)"
-    :after="noteOutcome"
-    @begin="isUndecided = false" />
-  <p v-if="isUndecided" class="note warning">
-    {{
-      t(
-        'Your vote is recorded. The account status will not change until the proposal passes.',
-        '投票已记录，提案通过后账户状态才会变更。',
-      )
-    }}
-  </p>
+    :button="isFrozen ? t('Freeze', '冻结') : t('Unfreeze', '解冻')"
+    :order="() => order(isFrozen)">
+    <p v-if="BigInt(transaction.output) === 1n" class="note warning">
+      {{
+        t(
+          'Your vote is recorded. The account status will not change until the proposal passes.',
+          '投票已记录，提案通过后账户状态才会变更。',
+        )
+      }}
+    </p>
+  </SendButton>
 </template>

@@ -7,6 +7,7 @@ import { taskLink } from '../administration/tasks';
 import { head, link, may } from '../api/node';
 import { useQuery } from '../api/query';
 import AddressLink from '../components/AddressLink.vue';
+import ErrorNote from '../components/ErrorNote.vue';
 import SendButton from '../components/SendButton.vue';
 import { account } from '../keys/accounts';
 import { count, cut, timeWithZone, visible } from '../text/format';
@@ -105,6 +106,7 @@ const after = useQuery(
         <SendButton :button="t('Approve', '同意')" :order="() => voteOrder(proposal.id, true)" />
         <SendButton is-plain :button="t('Reject', '反对')" :order="() => voteOrder(proposal.id, false)" />
       </template>
+      <ErrorNote v-else-if="after.error" :error="after.error" />
       <p v-else-if="account" class="faint">
         {{
           t('The selected account has already voted or is not eligible to vote.', '当前签名账户已投票，或没有投票权。')

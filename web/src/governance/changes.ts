@@ -152,7 +152,21 @@ export function settingValue(key: string, typed: string): string {
   return isDecimal ? String(valueOf({ name: key, type: 'uint256' }, typed)) : typed.trim();
 }
 
-export function proposalOrder(kind: Kind, typed: string[]): Order {
+const SECONDS_IN = { s: 1n, m: 60n, h: 3_600n, d: 86_400n };
+
+/** Returns the voting period in seconds if the group counts time, and in blocks otherwise. */
+function votingPeriod(text: string): bigint {
+  if (!text) return isTimed() ? VOTING_SECONDS : VOTING_BLOCKS;
+  const [, number, unit] = (isTimed() ? /^([1-9]\d{0,8})([smhd])$/ : /^([1-9]\d{0,8})$/).exec(text) ?? [];
+  if (number) return BigInt(number) * (unit ? SECONDS_IN[unit as keyof typeof SECONDS_IN] : 1n);
+  throw new Error(
+    isTimed()
+      ? t('Enter a voting period such as 30m, 12h or 7d.', '请填写投票期限，如 30m、12h 或 7d。')
+      : t('Enter the voting period as a number of blocks.', '请以区块数填写投票期限。'),
+  );
+}
+
+export function proposalOrder(kind: Kind, typed: string[], period = ''): Order {
   const values = kind.fields.map(({ label, type }, i) => {
     const text = (typed[i] ?? '').trim();
     if (!text) throw new Error(t(`${label} is required`, `请填写${label}`));
@@ -162,9 +176,11 @@ export function proposalOrder(kind: Kind, typed: string[]): Order {
       : valueOf({ name: label, type }, text);
   });
   const words = [kind.name, ...values.map(String)];
-  if (isTimed()) return committeeOrder('createTimedProposal', [[kind.change(values)], VOTING_SECONDS], 'new', words);
+  const options = period ? [isTimed() ? '--expiry' : '--expiry-blocks', period] : [];
+  if (isTimed())
+    return committeeOrder('createTimedProposal', [[kind.change(values)], votingPeriod(period)], 'new', words, options);
   const [method, ...given] = kind.call?.(values) ?? ['createProposal', [kind.change(values)]];
-  return committeeOrder(method, [...given, VOTING_BLOCKS], 'new', words);
+  return committeeOrder(method, [...given, votingPeriod(period)], 'new', words, options);
 }
 
 /** `members`: those of the group afterwards, where it changes them. */

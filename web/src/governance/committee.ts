@@ -55,10 +55,10 @@ export async function readCommittee(): Promise<Committee> {
   };
 }
 
-export const proposalCount = async (): Promise<number> =>
+const proposalCount = async (): Promise<number> =>
   Number((await read<[bigint]>(PROPOSALS, '_proposalCount() returns (uint256)'))[0]);
 
-export async function readProposal(id: number): Promise<Proposal> {
+async function readProposal(id: number): Promise<Proposal> {
   const [, proposer, , deadline, state, agree, against] = await read<
     [string, string, bigint, bigint, bigint, string[], string[]]
   >(PROPOSALS, 'getProposalInfo(uint256) returns (address, address, uint8, uint256, uint8, address[], address[])', id);
@@ -87,6 +87,28 @@ export async function readProposal(id: number): Promise<Proposal> {
   // The contract knows only the time of the latest block, which on an idle chain can be long ago.
   const hasExpired = proposal.state === 'open' && expiresMs + 1000 <= Date.now();
   return { ...proposal, expiresMs, state: hasExpired ? 'expired' : proposal.state };
+}
+
+export const PROPOSALS_SEARCHED_MAX = 200;
+
+/** `closed` keeps the proposals that can no longer change. */
+export async function cachedProposal(id: number, closed: Map<number, Proposal>): Promise<Proposal> {
+  const proposal = closed.get(id) ?? (await readProposal(id));
+  if (proposal.state !== 'open') closed.set(id, proposal);
+  return proposal;
+}
+
+/** Returns the open proposals among the newest ones, newest first. */
+export async function readOpenProposals(
+  closed: Map<number, Proposal>,
+): Promise<{ total: number; open: Proposal[]; isComplete: boolean }> {
+  const total = await proposalCount(),
+    open: Proposal[] = [];
+  for (let id = total; id > Math.max(0, total - PROPOSALS_SEARCHED_MAX); id--) {
+    const proposal = await cachedProposal(id, closed);
+    if (proposal.state === 'open') open.push(proposal);
+  }
+  return { total, open, isComplete: total <= PROPOSALS_SEARCHED_MAX };
 }
 
 /** `verb` and `words`: of `hanse proposal`, around the folder. */

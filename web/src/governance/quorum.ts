@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
 // Whether a group decides, and how much more it could lose.
-import { callGroup } from '../api/node';
-import type { Member } from '../api/types';
+import { callGroup, isAnswering, isCurrent } from '../api/node';
+import type { Member, Status } from '../api/types';
 import { t } from '../text/language';
 
 export interface Outlook {
@@ -30,6 +30,14 @@ export function outlookOf(members: Member[], needed: number, without?: string): 
         level: 'warning',
         text: `${t('Another failure could stall the group', '正常出块，但再有节点故障可能导致停止出块')}: ${share}`,
       };
+}
+
+/** A node that is not current can still tell that it lacks a quorum, but not that the group is well. */
+export function currentOutlook({ members, quorum }: Status): Outlook {
+  const outlook = outlookOf(members, quorum);
+  return isCurrent.value || (isAnswering.value && outlook.level === 'error')
+    ? outlook
+    : { level: 'warning', text: t('unknown', '未知') };
 }
 
 /** Of members that the group does not have yet. */

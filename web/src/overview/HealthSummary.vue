@@ -3,26 +3,25 @@
 <script setup lang="ts">
 import { computed } from 'vue';
 import { RouterLink } from 'vue-router';
-import { isOffline } from '../api/client';
-import { callGroup, link, statusError } from '../api/node';
+import { callGroup, isAnswering, isCurrent, link } from '../api/node';
 import { useQuery } from '../api/query';
 import type { Network, Status } from '../api/types';
+import type { Proposal } from '../governance/committee';
 import { count, visible } from '../text/format';
 import { t } from '../text/language';
 import { toleratedFailures } from './tolerance';
 
 const props = defineProps<{ status: Status }>();
-const EXPIRY_WARNING_DAYS = 30,
-  PROPOSALS_READ_MAX = 100;
+const EXPIRY_WARNING_DAYS = 30;
 const sealers = computed(() => props.status.members.filter(one => one.role === 'sealer'));
 const online = computed(() => sealers.value.filter(one => one.number !== null).length);
 const tolerated = computed(() => toleratedFailures(props.status.members, props.status.quorum));
 
 const verdict = computed(() => {
   const { alerts } = props.status;
-  if (isOffline.value || statusError.value) return { level: 'warning', text: t('Health is unknown', '运行状态未知') };
-  if (tolerated.value < 0)
+  if (isAnswering.value && tolerated.value < 0)
     return { level: 'error', text: t('This node cannot reach a quorum', '本节点连接的共识节点不足') };
+  if (!isCurrent.value) return { level: 'warning', text: t('Health is unknown', '运行状态未知') };
   if (alerts.length || online.value < sealers.value.length)
     return {
       level: alerts.some(one => one.level === 'error') ? 'error' : 'warning',
@@ -40,15 +39,11 @@ const expiry = useQuery(
   { everyMs: 60_000 },
 );
 
-const closed = new Set<number>();
+const closed = new Map<number, Proposal>();
 const openProposals = useQuery(
   async () => {
     if (!props.status.is_governed) return undefined;
-    const { proposalCount, readProposal } = await import('../governance/committee'),
-      total = await proposalCount();
-    const ids = Array.from({ length: Math.min(total, PROPOSALS_READ_MAX) }, (_, i) => total - i);
-    for (const id of ids) if (!closed.has(id) && (await readProposal(id)).state !== 'open') closed.add(id);
-    return ids.filter(id => !closed.has(id)).length;
+    return (await import('../governance/committee')).readOpenProposals(closed);
   },
   [],
   { everyMs: 5_000 },
@@ -59,7 +54,7 @@ const openProposals = useQuery(
   <section class="note row spread" :class="verdict.level" data-health>
     <div>
       <h2>{{ verdict.text }}</h2>
-      <p v-if="!isOffline && !statusError">
+      <p v-if="isCurrent || (isAnswering && tolerated < 0)">
         {{
           t(
             `${online} of ${sealers.length} sealers are connected.`,
@@ -78,8 +73,9 @@ const openProposals = useQuery(
       <RouterLink
         v-if="openProposals.value !== undefined"
         :to="link('governance')"
-        :class="{ urgent: openProposals.value }">
-        {{ t('Open proposals:', '待表决提案：') }} {{ openProposals.value }}
+        :class="{ urgent: openProposals.value.open.length }">
+        {{ t('Open proposals:', '待表决提案：') }} {{ openProposals.value.open.length
+        }}{{ openProposals.value.isComplete ? '' : '+' }}
       </RouterLink>
       <RouterLink
         v-if="expiry.value"

@@ -2,7 +2,7 @@
 <!-- Copyright the Hanse authors -->
 <script setup lang="ts">
 import { computed } from 'vue';
-import { isOffline } from '../api/client';
+import { isAnswering, isCurrent } from '../api/node';
 import type { Member, Status } from '../api/types';
 import { count, visible } from '../text/format';
 import { t } from '../text/language';
@@ -16,8 +16,8 @@ const organisations = computed(() => byOrganisation(props.status.members));
 const spareWeight = computed(() => onlineWeight(props.status.members) - props.status.quorum);
 
 function stateOf({ number }: Member): { level: string; text: string } {
-  if (isOffline.value) return { level: 'warning', text: t('unknown', '未知') };
-  if (number === null) return { level: 'error', text: t('not connected', '未连接') };
+  if (isAnswering.value && number === null) return { level: 'error', text: t('not connected', '未连接') };
+  if (!isCurrent.value || number === null) return { level: 'warning', text: t('unknown', '未知') };
   const lag = highest.value - number;
   return lag > LAG_MAX
     ? { level: 'warning', text: t(`${count(lag)} blocks behind`, `落后 ${count(lag)} 个区块`) }

@@ -12,6 +12,7 @@ import { taskLink, useTasks, type JobSummary } from '../administration/tasks';
 import { call } from '../api/client';
 import { link, may, readSession } from '../api/node';
 import { useQuery } from '../api/query';
+import CutOffNote from '../components/CutOffNote.vue';
 import DataTable from '../components/DataTable.vue';
 import ErrorNote from '../components/ErrorNote.vue';
 import TextField from '../components/TextField.vue';
@@ -23,6 +24,7 @@ const route = useRoute(),
   tasks = useTasks(),
   filter = ref(''),
   top = ref<HTMLElement>();
+const JOBS_MAX = 20; // The node's limit.
 const jobs = useQuery(async () => (may('admin') ? call<JobSummary[]>('task-jobs') : undefined), [() => may('admin')], {
   everyMs: 3_000,
 });
@@ -131,6 +133,7 @@ watch(
           <td><TimeStamp :ms="job.started_ms" /></td>
         </tr>
       </DataTable>
+      <CutOffNote v-if="jobs.value?.length === JOBS_MAX" :shown="JOBS_MAX" />
     </section>
   </div>
 </template>

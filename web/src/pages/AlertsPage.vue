@@ -4,7 +4,7 @@
 import { computed } from 'vue';
 import { call } from '../api/client';
 import { may } from '../api/node';
-import { usePages, useQuery } from '../api/query';
+import { isGrey, usePages, useQuery } from '../api/query';
 import type { Alert } from '../api/types';
 import AlertList from '../components/AlertList.vue';
 import ApiButton from '../components/ApiButton.vue';
@@ -79,7 +79,10 @@ const receiverFields = computed((): FormField[] => [
 <template>
   <div class="stack">
     <AlertList :alerts="raised ?? []" />
-    <p v-if="raised?.length === 0" class="note good">{{ t('No active alerts.', '当前无告警。') }}</p>
+    <p v-if="history.query.error || isGrey" class="note warning">
+      {{ t('The alert status is unknown.', '告警状态未知。') }}
+    </p>
+    <p v-else-if="raised?.length === 0" class="note good">{{ t('No active alerts.', '当前无告警。') }}</p>
     <section class="panel">
       <h2>{{ t('History', '历史告警') }}</h2>
       <DataTable

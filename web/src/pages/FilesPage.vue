@@ -65,15 +65,23 @@ const kind = ref('table'),
   key = ref(''),
   columns = ref('');
 
+// A relative name starts at the open directory, if that can hold such an entry.
+const newPath = computed(() => {
+  const given = name.value.trim(),
+    roots = { table: ['tables'], link: ['apps'] }[kind.value] ?? ['apps', 'tables'];
+  if (!given || given.startsWith('/')) return given;
+  return `${roots.includes(parts.value[0]) ? path.value : `/${roots[0]}`}/${given}`;
+});
+
 function order(): Order {
-  const given = name.value.trim();
-  if (!given) throw new Error(t('Enter a name.', '请填写名称。'));
+  const at = newPath.value;
+  if (!at) throw new Error(t('Enter a name.', '请填写名称。'));
   if (kind.value === 'table')
     return builtInOrder(TABLES, known('createTable'), [
-      given,
+      at.replace(/^\/tables\//, ''),
       [key.value.trim(), columns.value.split(/[,，]/).map(one => one.trim())],
     ]);
-  const at = given.startsWith('/') ? given : `/apps/${given}`;
+
   return kind.value === 'link'
     ? builtInOrder(FILES, known('link'), [at, parseAddress(target.value), ''])
     : builtInOrder(FILES, known('mkdir'), [at]);
@@ -126,13 +134,16 @@ function order(): Order {
               ['link', t('Contract link', '合约链接')],
               ['folder', t('Directory', '目录')],
             ]" />
-          <TextField v-model="name" :label="t('Name', '名称')" :hint="kind === 'table' ? 'orders' : '/apps/trade'" />
+          <TextField v-model="name" :label="t('Name', '名称')" :hint="kind === 'table' ? 'orders' : 'trade'" />
           <template v-if="kind === 'table'">
             <TextField v-model="key" :label="t('Primary key', '主键字段')" hint="id" />
             <TextField v-model="columns" :label="t('Other columns', '其他字段')" hint="buyer, amount" />
           </template>
           <TextField v-if="kind === 'link'" v-model="target" :label="t('Contract', '合约地址')" hint="0x…" />
         </div>
+        <p v-if="newPath" class="faint wraps" data-new-path>
+          {{ t('Full path:', '完整路径：') }} <code>{{ visible(newPath) }}</code>
+        </p>
         <SendButton :key="kind + path" :button="t('Create', '创建')" :order="order" />
       </form>
     </section>

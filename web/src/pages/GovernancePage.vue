@@ -1,7 +1,7 @@
 <!-- SPDX-License-Identifier: Apache-2.0 -->
 <!-- Copyright the Hanse authors -->
 <script setup lang="ts">
-import { computed, ref } from 'vue';
+import { ref } from 'vue';
 import { command, folder } from '../api/equivalents';
 import { head, status } from '../api/node';
 import { useQuery } from '../api/query';
@@ -9,7 +9,13 @@ import AddressLink from '../components/AddressLink.vue';
 import DataTable from '../components/DataTable.vue';
 import ErrorNote from '../components/ErrorNote.vue';
 import PartTurner from '../components/PartTurner.vue';
-import { proposalCount, readCommittee, readProposal, type Proposal } from '../governance/committee';
+import {
+  cachedProposal,
+  PROPOSALS_SEARCHED_MAX,
+  readCommittee,
+  readOpenProposals,
+  type Proposal,
+} from '../governance/committee';
 import FreezeForm from '../governance/FreezeForm.vue';
 import ProposalCard from '../governance/ProposalCard.vue';
 import ProposalForm from '../governance/ProposalForm.vue';
@@ -19,24 +25,22 @@ const SIZE = 20,
   first = ref(0),
   closed = new Map<number, Proposal>();
 
-async function proposalAt(id: number): Promise<Proposal> {
-  const proposal = closed.get(id) ?? (await readProposal(id));
-  if (proposal.state !== 'open') closed.set(id, proposal);
-  return proposal;
-}
-
+// Every page starts with the open proposals. On an idle chain, they expire without a new block.
 const found = useQuery(
   async () => {
     if (!status.value!.is_governed) return undefined;
-    const total = await proposalCount(),
-      ids = Array.from({ length: Math.min(SIZE, total - first.value) }, (_, i) => total - first.value - i);
-    return { total, committee: await readCommittee(), proposals: await Promise.all(ids.map(proposalAt)) };
+    const { total, open, isComplete } = await readOpenProposals(closed);
+    const ids = Array.from({ length: Math.min(SIZE, total - first.value) }, (_, i) => total - first.value - i);
+    const others = ids.filter(id => !open.some(one => one.id === id)).map(id => cachedProposal(id, closed));
+    return {
+      total,
+      isComplete,
+      proposals: [...open, ...(await Promise.all(others))],
+      committee: await readCommittee(),
+    };
   },
   [],
-  { on: [head, first] },
-);
-const inbox = computed(() =>
-  found.value?.proposals.toSorted((a, b) => Number(b.state === 'open') - Number(a.state === 'open')),
+  { on: [head, first], everyMs: 3_000 },
 );
 </script>
 
@@ -57,8 +61,16 @@ const inbox = computed(() =>
     <div v-if="found.value" class="columns">
       <section class="panel">
         <h2>{{ t('Proposals', '提案') }}</h2>
+        <p v-if="!found.value.isComplete" class="note warning" data-cut-off>
+          {{
+            t(
+              `The open proposals among the newest ${PROPOSALS_SEARCHED_MAX} come first. Later pages may have older open ones.`,
+              `最新 ${PROPOSALS_SEARCHED_MAX} 个提案中待表决的排在最前，后续页面可能还有更早的待表决提案。`,
+            )
+          }}
+        </p>
         <ProposalCard
-          v-for="proposal in inbox"
+          v-for="proposal in found.value.proposals"
           :key="proposal.id"
           :proposal="proposal"
           :committee="found.value.committee" />

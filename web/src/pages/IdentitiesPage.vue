@@ -28,8 +28,6 @@ interface Registry {
 
 const STATUSES = new Map(Object.entries({ active: '正常', locked: '已锁定', revoked: '已吊销' }));
 const wanted = ref(''),
-  secret = ref(''),
-  certificate = ref(''),
   crl = useAction();
 const isUsable = computed(() => offers('ca-identities') && may('admin'));
 const registry = useQuery(
@@ -57,13 +55,7 @@ const issuance = computed<FormField[]>(() => [
   { name: 'request', label: t('Certificate request (PEM)', '证书请求（PEM）'), type: 'textarea' },
 ]);
 
-function showSecret(answer: unknown): void {
-  secret.value = (answer as { secret: string }).secret;
-  void registry.reload();
-}
-const showCertificate = (answer: unknown): void => {
-  certificate.value = (answer as { certificate: string }).certificate;
-};
+const textIn = (answer: unknown, member: string): string => (answer as Record<string, string>)[member];
 const downloadCrl = (): Promise<void> =>
   crl.run(async () => download('crl.pem', (await call<{ crl: string }>('ca-crl')).crl));
 </script>
@@ -125,11 +117,18 @@ const downloadCrl = (): Promise<void> =>
     </section>
     <section class="panel">
       <h2>{{ t('Register an identity', '注册身份') }}</h2>
-      <ApiForm method="ca-register" :fields="registration" :button="t('Register', '注册')" @done="showSecret" />
-      <p v-if="secret" class="note">
-        {{ t('Enrolment secret, shown only once:', '登记密码（仅显示一次）：') }}
-        <span class="mono" data-secret>{{ secret }}</span>
-      </p>
+      <ApiForm
+        v-slot="{ answer, given }"
+        method="ca-register"
+        :fields="registration"
+        :button="t('Register', '注册')"
+        @done="registry.reload">
+        <p class="note" role="status">
+          <strong>{{ visible(String(given.id)) }}</strong> ·
+          {{ t('Enrolment secret, shown only once:', '登记密码（仅显示一次）：') }}
+          <span class="mono" data-secret>{{ textIn(answer, 'secret') }}</span>
+        </p>
+      </ApiForm>
     </section>
     <section class="panel">
       <h2>{{ t('Issue a certificate', '签发证书') }}</h2>
@@ -141,10 +140,14 @@ const downloadCrl = (): Promise<void> =>
           )
         }}
       </p>
-      <ApiForm method="ca-issue" :fields="issuance" :button="t('Issue', '签发')" @done="showCertificate" />
-      <NButton v-if="certificate" @click="download('cert.pem', certificate)">{{
-        t('Download the certificate', '下载证书')
-      }}</NButton>
+      <ApiForm v-slot="{ answer, given }" method="ca-issue" :fields="issuance" :button="t('Issue', '签发')">
+        <p class="row" role="status">
+          <strong>{{ visible(String(given.id)) }}</strong>
+          <NButton @click="download('cert.pem', textIn(answer, 'certificate'))">{{
+            t('Download the certificate', '下载证书')
+          }}</NButton>
+        </p>
+      </ApiForm>
     </section>
   </div>
 </template>

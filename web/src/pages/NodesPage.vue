@@ -7,13 +7,13 @@ import TaskLinks from '../administration/TaskLinks.vue';
 import { taskLink } from '../administration/tasks';
 import { call } from '../api/client';
 import { command, folder, request } from '../api/equivalents';
-import { callGroup, group, link, may, session, status } from '../api/node';
+import { callGroup, group, isCurrent, link, may, session, status } from '../api/node';
 import { useQuery } from '../api/query';
 import type { Network } from '../api/types';
 import DataTable from '../components/DataTable.vue';
 import ErrorNote from '../components/ErrorNote.vue';
 import SameAs from '../components/SameAs.vue';
-import { outlookOf } from '../governance/quorum';
+import { currentOutlook, outlookOf } from '../governance/quorum';
 import { count, time, visible } from '../text/format';
 import { t } from '../text/language';
 import { word } from '../text/words';
@@ -33,7 +33,7 @@ const site = useQuery(
   [],
   { everyMs: 15_000 },
 );
-const outlook = computed(() => outlookOf(status.value!.members, status.value!.quorum));
+const outlook = computed(() => currentOutlook(status.value!));
 const members = computed(() =>
   status.value!.members.map(one => ({
     ...one,
@@ -83,7 +83,7 @@ const daysLeft = (ms: number): number => Math.floor((ms - Date.now()) / 86_400_0
               >−{{ count(status!.number - one.number) }}
             </span>
           </td>
-          <td class="wraps">{{ one.number === null ? '' : one.without.text }}</td>
+          <td class="wraps">{{ one.number === null || !isCurrent ? '' : one.without.text }}</td>
           <td>
             <details>
               <summary class="mono">{{ one.id.slice(0, 16) }}</summary>

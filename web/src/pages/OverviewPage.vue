@@ -8,6 +8,7 @@ import { usePages } from '../api/query';
 import type { BlockSummary } from '../api/types';
 import AlertList from '../components/AlertList.vue';
 import BlockList from '../components/BlockList.vue';
+import CutOffNote from '../components/CutOffNote.vue';
 import ErrorNote from '../components/ErrorNote.vue';
 import MetricCharts from '../components/MetricCharts.vue';
 import HealthSummary from '../overview/HealthSummary.vue';
@@ -17,6 +18,7 @@ import { count } from '../text/format';
 import { t } from '../text/language';
 
 const LATEST_COUNT = 8;
+const ALERTS_MAX = 5;
 const blocks = usePages<BlockSummary>('blocks', () => ({ count: LATEST_COUNT })).query;
 const figures = computed(() => {
   const now = status.value!;
@@ -33,7 +35,10 @@ const figures = computed(() => {
 <template>
   <div v-if="status" class="stack">
     <HealthSummary :status="status" />
-    <AlertList :alerts="status.alerts.slice(0, 5)" />
+    <AlertList :alerts="status.alerts.slice(0, ALERTS_MAX)" />
+    <CutOffNote :shown="ALERTS_MAX" :total="status.alerts.length"
+      ><RouterLink :to="link('alerts')">{{ t('See all alerts', '查看全部告警') }}</RouterLink></CutOffNote
+    >
     <dl class="figures">
       <div v-for="[name, value] in figures" :key="name" class="panel">
         <dt>{{ name }}</dt>

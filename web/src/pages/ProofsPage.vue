@@ -10,18 +10,26 @@ import ErrorNote from '../components/ErrorNote.vue';
 import FileField from '../components/FileField.vue';
 import TextField from '../components/TextField.vue';
 import { refusalOf, sentencesOf } from '../proofs/words';
-import { readText } from '../text/files';
+import { readFilledText } from '../text/files';
 import { timeWithZone, visible } from '../text/format';
 import { t } from '../text/language';
 
 const proof = ref(''),
   given = ref(''),
+  isGenesisUnread = ref(false), // A genesis file was chosen, but has not been read.
   dropping = useAction([proof]);
 const groups = useQuery(() => call<{ groups: { group: string; digest?: string }[] }>('groups'));
 // What the user gave; without that, the fingerprint that this node knows its group by.
-const trusted = computed(
-  () => given.value.trim() || groups.value?.groups.find(one => one.group === group.value)?.digest,
+const trusted = computed(() =>
+  isGenesisUnread.value
+    ? undefined
+    : given.value.trim() || groups.value?.groups.find(one => one.group === group.value)?.digest,
 );
+
+function trust(text: string): void {
+  given.value = text;
+  isGenesisUnread.value = false;
+}
 
 const outcome = computed((): { facts?: Facts; members?: Members; refusal?: ProofError } => {
   if (!proof.value.trim() || !trusted.value) return {};
@@ -43,7 +51,7 @@ function drop(event: DragEvent): void {
   event.preventDefault();
   proof.value = '';
   void dropping.run(async () => {
-    proof.value = await readText(file);
+    proof.value = await readFilledText(file);
   });
 }
 </script>
@@ -74,13 +82,14 @@ function drop(event: DragEvent): void {
           )
         }}
       </p>
-      <FileField :label="t('Genesis file', '创世配置文件')" :take="text => (given = text)" />
+      <FileField :label="t('Genesis file', '创世配置文件')" :take="trust" @change.capture="isGenesisUnread = true" />
       <TextField
-        v-model="given"
+        :model-value="given"
+        @update:model-value="trust"
         type="textarea"
         :label="t('Or paste the genesis or its 40-digit fingerprint', '或粘贴创世配置或其 40 位指纹')" />
       <ErrorNote
-        v-if="!trusted"
+        v-if="!trusted && !isGenesisUnread"
         :error="
           groups.error ||
           (groups.value
@@ -103,6 +112,14 @@ function drop(event: DragEvent): void {
           <dd>{{ visible(outcome.facts.chain) }} · {{ visible(outcome.facts.group) }}</dd>
           <dt>{{ t('Genesis fingerprint', '创世配置指纹') }}</dt>
           <dd class="mono">{{ outcome.facts.fingerprint }}</dd>
+          <dt>{{ t('Trusted genesis', '可信创世配置') }}</dt>
+          <dd data-trusted>
+            {{
+              given.trim()
+                ? t('The one that you provided', '由您提供')
+                : t('This node’s, because you provided none', '由本节点提供（您未提供）')
+            }}
+          </dd>
           <dt>{{ t('Block', '区块') }}</dt>
           <dd>
             {{ outcome.facts.block.number }} · <span class="mono">{{ outcome.facts.block.hash }}</span>

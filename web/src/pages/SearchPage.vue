@@ -1,12 +1,13 @@
 <!-- SPDX-License-Identifier: Apache-2.0 -->
 <!-- Copyright the Hanse authors -->
 <script setup lang="ts">
-import { computed } from 'vue';
+import { computed, watch } from 'vue';
 import { RouterLink, useRoute, useRouter } from 'vue-router';
 import { callGroup, checksummed, group as currentGroup, link } from '../api/node';
 import { useQuery } from '../api/query';
 import DataTable from '../components/DataTable.vue';
 import ErrorNote from '../components/ErrorNote.vue';
+import LoadingRows from '../components/LoadingRows.vue';
 import { messageOf, visible } from '../text/format';
 import { t } from '../text/language';
 import { word } from '../text/words';
@@ -22,7 +23,7 @@ interface Hit {
 interface Found {
   hits: Hit[];
   payments?: Payments;
-  paymentError?: string;
+  omissions: string[];
 }
 
 const route = useRoute(),
@@ -30,44 +31,63 @@ const route = useRoute(),
 const placeOf = ({ kind, id, group }: Hit): string =>
   link(kind === 'node' ? 'nodes' : kind === 'path' ? `files?path=${encodeURIComponent(id)}` : `${kind}/${id}`, group);
 
-async function findNamed(text: string): Promise<Hit[]> {
-  const found = await callGroup<Hit[]>('search', { text });
-  const tokens = /^(0x|\/|[#\d,]+$)/i.test(text) ? [] : await findTokens(text).catch(() => []);
-  for (const token of tokens)
-    if (!found.some(one => one.id === token.id)) found.push({ ...token, kind: 'address', group: currentGroup.value });
-  return found;
+const LABELS_MAX = 25; // The node's limit.
+
+async function addTokens(found: Found, text: string): Promise<void> {
+  try {
+    const { tokens, isComplete } = await findTokens(text);
+    for (const token of tokens)
+      if (!found.hits.some(one => one.id === token.id))
+        found.hits.push({ ...token, kind: 'address', group: currentGroup.value });
+    if (!isComplete)
+      found.omissions.push(t('Only the names of the most used tokens were searched.', '仅搜索了最常用代币的名称。'));
+  } catch (error) {
+    found.omissions.push(`${t('Token names were not searched:', '未搜索代币名称：')} ${messageOf(error)}`);
+  }
 }
 
-const query = useQuery(async (): Promise<Found> => {
+async function search(): Promise<Found> {
   const text = String(route.query.text ?? '');
-  if (!text) return { hits: [] };
-  const found: Found = { hits: await findNamed(text) };
+  const found: Found = { hits: text ? await callGroup<Hit[]>('search', { text }) : [], omissions: [] };
+  if (!text) return found;
+  if (found.hits.length >= LABELS_MAX)
+    found.omissions.push(t('More names may match. Enter a longer text.', '可能还有更多匹配的名称，请输入更长的文字。'));
+  if (!/^(0x|\/|[#\d,]+$)/i.test(text)) await addTokens(found, text);
   // A plain number or a name can also be a payment's reference.
   if (!found.hits.length || !/^(0x|[/#]|[\da-f]{40})/i.test(text))
     try {
       const payments = await findPayments(text);
       if (payments.items.length || payments.older) found.payments = payments;
     } catch (error) {
-      found.paymentError = `${t('Payments were not searched:', '未搜索付款：')} ${messageOf(error)}`;
+      found.omissions.push(`${t('Payments were not searched:', '未搜索付款：')} ${messageOf(error)}`);
     }
-  if (found.hits.length === 1 && !found.payments && !found.paymentError && route.meta.page.path === 'search')
-    await router.replace(placeOf(found.hits[0]));
   return found;
-}, [() => route.query.text]);
+}
+
+// Each navigation has a new `route.query`, even if its text is the same.
+const query = useQuery(search, [() => route.query]);
 const hits = computed(() => query.value?.hits);
+const isInDoubt = computed(() => Boolean(query.value?.payments ?? query.value?.omissions.length));
+watch(hits, found => {
+  if (found?.length === 1 && !isInDoubt.value) void router.replace(placeOf(found[0]));
+});
 </script>
 
 <template>
   <div class="stack">
     <section class="panel">
       <h2>{{ visible(String(route.query.text ?? '')) }}</h2>
-      <ErrorNote :error="query.error || query.value?.paymentError || ''" />
+      <ErrorNote :error="query.error" />
+      <LoadingRows v-if="!query.value && !query.error" />
+      <p v-for="omission in query.value?.omissions" :key="omission" class="note warning" data-cut-off>
+        {{ visible(omission) }}
+      </p>
       <p v-if="hits?.some(hit => hit.kind === 'address')" class="note warning">
         {{ t('Any contract can use any name, so check the address.', '任何合约都可使用任意名称，请核对地址。') }}
       </p>
       <DataTable
         :label="t('Search results', '搜索结果')"
-        :count="hits?.length || (query.value?.payments ? undefined : hits?.length)"
+        :count="hits?.length || (isInDoubt ? undefined : hits?.length)"
         :heads="[t('Result', '结果'), t('Type', '类型'), t('Group', '群组')]"
         :empty="
           t(
@@ -89,8 +109,6 @@ const hits = computed(() => query.value?.hits);
         </tr>
       </DataTable>
     </section>
-    <PaymentList
-      v-if="query.value?.payments && query.value.payments.reference === route.query.text"
-      :first="query.value.payments" />
+    <PaymentList v-if="query.value?.payments" :first="query.value.payments" />
   </div>
 </template>

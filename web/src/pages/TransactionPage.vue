@@ -95,6 +95,7 @@ const saveProof = (): Promise<void> =>
         :tx="tx"
         :method="input?.entry.name"
         :inner="inner"
+        :is-rejected="explanation?.root.outcome === 'failed'"
         :has-no-code="explanation?.root.hasNoCode" />
       <section class="panel">
         <h2 class="mono">{{ tx.hash }}<CopyButton :text="tx.hash" /></h2>
@@ -111,6 +112,9 @@ const saveProof = (): Promise<void> =>
             <span class="tag error">{{ t('rejected', '已拒绝') }}</span> {{ builtInRejection(tx) }}
           </dd>
           <dd v-else-if="!inner" role="status">{{ t('Checking inner calls…', '正在检查内部调用…') }}</dd>
+          <dd v-else-if="explanation?.root.outcome === 'failed'" data-reason>
+            <span class="tag error">{{ t('rejected', '已拒绝') }}</span> {{ reason }}
+          </dd>
           <dd v-else-if="inner === 'failed'" data-reason>
             <span class="tag warning">{{ t('inner call failed', '内部调用失败') }}</span>
             {{

@@ -5,11 +5,12 @@ import { computed, ref, shallowRef, watch } from 'vue';
 import { entriesOf, type Entry } from '../abi/coding';
 import { call } from '../api/client';
 import { command, folder, request } from '../api/equivalents';
-import { may, status } from '../api/node';
+import { may, session, status } from '../api/node';
 import { useAction, useQuery } from '../api/query';
 import AddressLink from '../components/AddressLink.vue';
 import ApiButton from '../components/ApiButton.vue';
 import ChoiceField from '../components/ChoiceField.vue';
+import CutOffNote from '../components/CutOffNote.vue';
 import ErrorNote from '../components/ErrorNote.vue';
 import FileField from '../components/FileField.vue';
 import MethodList from '../components/MethodList.vue';
@@ -18,7 +19,7 @@ import { readText } from '../text/files';
 import { cut, visible } from '../text/format';
 import { t } from '../text/language';
 import { NButton } from '../ui';
-import { compile, templates, type Compilation } from '../workbench/compiler';
+import { compile, templates, type Compilation, type Compiled } from '../workbench/compiler';
 import DeployForm from '../workbench/DeployForm.vue';
 import FileTabs from '../workbench/FileTabs.vue';
 import ProjectBar from '../workbench/ProjectBar.vue';
@@ -28,7 +29,18 @@ import { sourcesInZip } from '../workbench/zip';
 
 const compilation = shallowRef<Compilation>(),
   compiledFiles = shallowRef(new Map<string, string>());
-const deployed = shallowRef<{ address: string; abi: Entry[] } | undefined>(history.state?.deployed),
+interface Deployed {
+  address: string;
+  abi: Entry[];
+  bytecode: string;
+  startedMs: number;
+}
+
+// A development chain that was restarted may no longer have the contract.
+const remembered: Deployed | undefined = history.state?.deployed;
+const isGone = session.value?.is_development && remembered?.startedMs !== status.value!.started_ms;
+const PROBLEMS_MAX = 50;
+const deployed = shallowRef(isGone ? undefined : remembered),
   chosen = ref(''),
   notice = ref('');
 // After any change to the project, the contract must be compiled again before it can be deployed.
@@ -106,6 +118,10 @@ const run = (): Promise<void> =>
     compiledFiles.value = snapshot;
     chosen.value = (contracts.find(one => `${one.name}.sol` === baseName) ?? contracts.at(-1))?.name ?? '';
   });
+
+function showDeployed(address: string, { abi, bytecode }: Compiled): void {
+  deployed.value = { address, abi: entriesOf(abi), bytecode, startedMs: status.value!.started_ms };
+}
 
 const isOnNode = computed(() => saved.value?.some(one => one.name === name.value));
 const save = (): Promise<void> =>
@@ -185,7 +201,7 @@ const save = (): Promise<void> =>
             :key="contract.name + JSON.stringify(contract.abi)"
             :contract="contract"
             :compilation="compilation!"
-            @deployed="deployed = { address: $event, abi: entriesOf(contract.abi) }" />
+            @deployed="showDeployed" />
         </KeepAlive>
         <p v-if="!contract && compilation && isCurrent" class="faint">
           {{
@@ -197,16 +213,25 @@ const save = (): Promise<void> =>
         <p v-else-if="!contract" class="faint">{{ t('Compile first (Ctrl+S).', '请先编译（Ctrl+S）。') }}</p>
       </section>
       <pre
-        v-for="(problem, i) in problems.slice(0, 50)"
+        v-for="(problem, i) in problems.slice(0, PROBLEMS_MAX)"
         :key="i"
         class="note"
         :class="problem.isError ? 'error' : 'warning'"
         tabindex="0"
         data-problem
         >{{ visible(problem.text, false) }}</pre>
+      <CutOffNote :shown="PROBLEMS_MAX" :total="problems.length" />
       <section v-if="deployed" :key="deployed.address" class="panel" :data-deployed="deployed.address">
         <h2><AddressLink :address="deployed.address" is-whole /></h2>
-        <MethodList v-bind="deployed" />
+        <p v-if="compilation && deployed.bytecode !== contract?.bytecode" class="note warning">
+          {{
+            t(
+              'This contract was deployed from different code than the editor now shows.',
+              '该合约部署时使用的代码与编辑器中的当前代码不同。',
+            )
+          }}
+        </p>
+        <MethodList :address="deployed.address" :abi="deployed.abi" />
       </section>
     </div>
   </div>

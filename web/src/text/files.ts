@@ -32,6 +32,13 @@ export async function readText(file: File): Promise<string> {
   }
 }
 
+/** As `readText`, but an empty file is an error, so that it is never taken for a field that was left empty. */
+export async function readFilledText(file: File): Promise<string> {
+  const text = await readText(file);
+  if (!text.trim()) throw new Error(t(`${file.name} is empty`, `${file.name} 是空文件`));
+  return text;
+}
+
 export function download(name: string, content: BlobPart): void {
   const href = URL.createObjectURL(new Blob([content]));
   Object.assign(document.createElement('a'), { href, download: name }).click();

@@ -27,8 +27,6 @@ interface Row {
   transfer?: Transfer;
 }
 
-const LISTED_EVENTS_MAX = 20; // The node's limit for each transaction in a list.
-
 const props = defineProps<{ address: string; isToken?: boolean }>();
 const filters = useFilters(),
   onlyToken = useQueryParameter('token');
@@ -38,9 +36,7 @@ const pages = usePages<TransactionSummary>('transactions', () => ({
   only: 'transfers',
 }));
 
-function isPartial({ events = [], event_count: total }: TransactionSummary): boolean {
-  return events.some(isTruncated) || (events.length === LISTED_EVENTS_MAX && events.at(-1)!.place + 1 < total);
-}
+const isPartial = (tx: TransactionSummary): boolean => Boolean(tx.omitted_events || tx.events?.some(isTruncated));
 
 const partiesOf = ({ token, from, to }: Transfer): string[] =>
   filters.value.direction ? [filters.value.direction === 'in' ? to : from] : [token, from, to];

@@ -26,13 +26,15 @@ export async function findPayments(reference: string, before: number | null = nu
 const SEARCHED_MAX = 100; // Each token takes three contract calls.
 
 /** Searches the names and symbols of the most used tokens. */
-export async function findTokens(text: string): Promise<{ id: string; name: string }[]> {
-  const { items } = await callGroup<Page<TokenTotals>>('tokens', { count: SEARCHED_MAX });
+export async function findTokens(
+  text: string,
+): Promise<{ tokens: { id: string; name: string }[]; isComplete: boolean }> {
+  const { items, older } = await callGroup<Page<TokenTotals>>('tokens', { count: SEARCHED_MAX });
   const named = await Promise.all(
     items.map(async ({ address }) => ({
       id: address,
       name: `${cut(await tokenNameOf(address), 60)} (${cut((await unitOf(address)).symbol, 16)})`,
     })),
   );
-  return named.filter(one => one.name.toLowerCase().includes(text.toLowerCase()));
+  return { tokens: named.filter(one => one.name.toLowerCase().includes(text.toLowerCase())), isComplete: !older };
 }

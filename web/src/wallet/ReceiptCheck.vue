@@ -2,10 +2,12 @@
 <!-- Copyright the Hanse authors -->
 <script setup lang="ts">
 import { genesisIn } from '@hanse/verifier';
-import { ref, shallowRef } from 'vue';
+import { computed, ref } from 'vue';
 import { call } from '../api/client';
 import { group } from '../api/node';
+import { useAction } from '../api/query';
 import AddressLink from '../components/AddressLink.vue';
+import ErrorNote from '../components/ErrorNote.vue';
 import FileField from '../components/FileField.vue';
 import TextField from '../components/TextField.vue';
 import { checkReceipt, loadProver, parseReceipt, type Decrypted, type ProvenPayment } from '@hanse/wallet';
@@ -14,16 +16,21 @@ import { t } from '../text/language';
 import { formatAmount, readToken, translated, type Token } from './session';
 
 const expectedToken = ref('');
-const verified = shallowRef<{ payment: Decrypted<ProvenPayment>; token: Token }>();
+interface Verified {
+  payment: Decrypted<ProvenPayment>;
+  token: Token;
+}
+const checking = useAction<Verified>([expectedToken]);
+const verified = computed(() => checking.value);
 
-async function check(text: string): Promise<void> {
+async function check(text: string): Promise<Verified> {
   if (!expectedToken.value.trim()) throw new Error(t('Enter the expected token first.', '请先输入预期的代币地址。'));
   const token = await readToken(expectedToken.value);
   const receipt = parseReceipt(text);
   const { groups } = await call<{ groups: { group: string; digest?: string }[] }>('groups');
   const genesis = genesisIn(receipt.inclusion, groups.find(one => one.group === group.value)?.digest ?? '');
   await loadProver();
-  verified.value = { payment: checkReceipt(genesis, token.address, receipt), token };
+  return { payment: checkReceipt(genesis, token.address, receipt), token };
 }
 </script>
 
@@ -41,8 +48,9 @@ async function check(text: string): Promise<void> {
     <TextField v-model="expectedToken" :label="t('Expected token', '预期的代币')" hint="0x…" />
     <FileField
       :label="t('Receipt file', '付款凭证文件')"
-      :take="text => translated(() => check(text))"
-      @change.capture="verified = undefined" />
+      :take="text => checking.run(() => translated(() => check(text)))"
+      @change.capture="checking.clear" />
+    <ErrorNote :error="checking.error" />
     <template v-if="verified">
       <p class="note good" role="status">{{ t('The receipt is valid.', '付款凭证有效。') }}</p>
       <dl class="facts">

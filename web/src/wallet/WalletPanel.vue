@@ -24,8 +24,8 @@ import { formatAmount, lockWallet, parseAmount, translated, type OpenWallet } fr
 const props = defineProps<OpenWallet>();
 const operation = ref('transfer');
 const form = ref({ to: '', amount: '', reference: '' });
-const lastHash = ref('');
-const action = useAction();
+const action = useAction<string | void>();
+const lastHash = computed(() => action.value || '');
 const canSend = computed(() => may('developer') && !action.isBusy);
 
 const balances = useQuery(
@@ -58,12 +58,11 @@ const sameCommand = computed(() => {
 
 const run = (send: () => Promise<SentTransaction>): Promise<void> =>
   action.run(async () => {
-    lastHash.value = '';
     try {
       const { hash } = await translated(send);
       form.value = { to: '', amount: '', reference: '' };
       await balances.reload();
-      lastHash.value = hash;
+      return hash;
     } finally {
       await pending.reload();
     }
@@ -136,7 +135,7 @@ function submit(): Promise<SentTransaction> {
           </NButton>
         </div>
       </template>
-      <form v-else class="stack" @submit.prevent="run(submit)">
+      <form v-else class="stack" @submit.prevent="run(submit)" @input="action.isDone && action.clear()">
         <h2>{{ t('Send', '发送') }}</h2>
         <div class="row fields">
           <ChoiceField v-model="operation" :label="t('Operation', '操作类型')" :choices="operations" />

@@ -12,8 +12,9 @@ import SendButton from '../components/SendButton.vue';
 import TextField from '../components/TextField.vue';
 import ValueField from '../components/ValueField.vue';
 import { sendOptions, type Order } from '../keys/send';
+import { visible } from '../text/format';
 import { t } from '../text/language';
-import { argumentWord, constructorOf, initCode, pathDeployment, type WasmContract } from './deployment';
+import { argumentWord, constructorOf, fullPath, initCode, pathDeployment, type WasmContract } from './deployment';
 
 const props = defineProps<{ contract: WasmContract; moduleFile: string; abiFile: string }>();
 const emit = defineEmits<{ deployed: [contract: { address: string; abi: Entry[] }] }>();
@@ -79,6 +80,9 @@ async function showDeployed({ created: address }: Transaction): Promise<void> {
       v-model="wei"
       :label="t('Value (wei)', '金额（wei）')"
       hint="1.5 ether" />
+    <p v-if="path.trim()" class="faint wraps" data-new-path>
+      {{ t('Full path:', '完整路径：') }} <code>{{ visible(fullPath(path.trim())) }}</code>
+    </p>
     <SendButton :button="t('Deploy', '部署')" :order="order" :after="showDeployed" />
   </form>
 </template>

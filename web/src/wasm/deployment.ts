@@ -37,11 +37,14 @@ export function initCode(contract: WasmContract, values: Value[]): string {
   return `0xef5700${parts.map(hex => hex.slice(2)).join('')}`;
 }
 
+/** Contracts are deployed under /apps, whether or not the path starts with it. */
+export const fullPath = (path: string): string => path.replace(/^\/?(apps\/)?/, '/apps/');
+
 /** Returns the fields of a native transaction that deploys a Liquid contract at a path. */
 export function pathDeployment(contract: WasmContract, values: Value[], path: string): NativeCall {
   const encoded = encodeScale(constructorOf(contract)?.inputs ?? [], values);
   return {
-    to: path.replace(/^(\/apps\/|\/)?/, '/apps/'),
+    to: fullPath(path),
     input: encodeScale([{ type: 'bytes' }, { type: 'bytes' }], [contract.module, encoded]),
     abi: abiText(contract),
   };

@@ -7,7 +7,7 @@ import { forgetAbis } from '../abi/contracts';
 import { blank, valueOf, type Typed, type Value } from '../abi/values';
 import { command, quoted } from '../api/equivalents';
 import { callGroup, group, readLabels, session, status } from '../api/node';
-import { useAction } from '../api/query';
+import { useAction, useQuery } from '../api/query';
 import type { Transaction } from '../api/types';
 import ErrorNote from '../components/ErrorNote.vue';
 import SendButton from '../components/SendButton.vue';
@@ -15,7 +15,7 @@ import TextField from '../components/TextField.vue';
 import ValueField from '../components/ValueField.vue';
 import { sendOptions, type Order } from '../keys/send';
 import { download } from '../text/files';
-import { bytes, messageOf } from '../text/format';
+import { bytes } from '../text/format';
 import { t } from '../text/language';
 import { NButton } from '../ui';
 import type { Compilation, Compiled } from './compiler';
@@ -23,15 +23,24 @@ import { hardhatProject, mavenProject } from './projects';
 import { downloadZip } from './zip';
 
 const props = defineProps<{ contract: Compiled; compilation: Compilation }>();
-const emit = defineEmits<{ deployed: [address: string] }>();
+const emit = defineEmits<{ deployed: [address: string, contract: Compiled] }>();
 
 const abi = computed(() => entriesOf(props.contract.abi));
 const constructor = abi.value.find(one => one.type === 'constructor'),
   inputs = constructor?.inputs ?? [];
 const typed = shallowRef<Typed[]>(inputs.map(one => blank(one))),
   wei = ref(''),
-  verification = ref(''),
   action = useAction();
+// The source may be compiled again while a deployment is under way.
+let sending = { ...props };
+const deployment = shallowRef<{ bytecode: string; verified: Promise<unknown> }>();
+const verification = useQuery(async () => deployment.value?.verified, [deployment]);
+
+function begin(): void {
+  sending = { ...props };
+  deployment.value = undefined;
+}
+
 const values = (): Value[] => inputs.map((one, i) => valueOf(one, typed.value[i]));
 
 function order(): Order {
@@ -54,30 +63,19 @@ function order(): Order {
 }
 
 async function remember({ created: address }: Transaction): Promise<void> {
+  const { contract, compilation } = sending;
   await callGroup('save-contract', {
     address,
-    abi: props.contract.abi,
-    label: props.contract.name,
-    source: Object.values(props.compilation.sources).join('\n'),
+    abi: contract.abi,
+    label: contract.name,
+    source: Object.values(compilation.sources).join('\n'),
   });
   forgetAbis();
   await readLabels();
-  emit('deployed', address!);
-  const { version: compiler, path, input } = props.compilation;
-  verification.value = t('Verifying the source…', '正在验证源码…');
-  void callGroup('verify-contract', { address, compiler, input, name: `${path}:${props.contract.name}` })
-    .then(forgetAbis)
-    .then(
-      () => {
-        verification.value = t(
-          'The source is verified, and shown on the contract’s page.',
-          '源码已验证，可在合约页面查看。',
-        );
-      },
-      error => {
-        verification.value = `${t('The contract is deployed, but its source is not verified:', '合约已部署，但源码未验证：')} ${messageOf(error)}`;
-      },
-    );
+  emit('deployed', address!, contract);
+  const { version: compiler, path, input } = compilation;
+  const verified = callGroup('verify-contract', { address, compiler, input, name: `${path}:${contract.name}` });
+  deployment.value = { bytecode: contract.bytecode, verified: verified.finally(forgetAbis) };
 }
 
 const save = (kind: string, write: typeof hardhatProject): Promise<void> =>
@@ -118,9 +116,18 @@ const save = (kind: string, write: typeof hardhatProject): Promise<void> =>
       v-model="wei"
       :label="t('Value (wei)', '金额（wei）')"
       hint="1.5 ether" />
-    <SendButton :button="t('Deploy', '部署')" :order="order" :after="remember" />
+    <SendButton :button="t('Deploy', '部署')" :order="order" :after="remember" @begin="begin" />
   </form>
-  <p v-if="verification" class="faint wraps" data-verification>{{ verification }}</p>
+  <p v-if="deployment?.bytecode === contract.bytecode" class="faint wraps" data-verification>
+    <template v-if="verification.error"
+      >{{ t('The contract is deployed, but its source is not verified:', '合约已部署，但源码未验证：') }}
+      {{ verification.error }}</template
+    >
+    <template v-else-if="verification.value">{{
+      t('The source is verified, and shown on the contract’s page.', '源码已验证，可在合约页面查看。')
+    }}</template>
+    <template v-else>{{ t('Verifying the source…', '正在验证源码…') }}</template>
+  </p>
   <div class="row">
     <NButton v-if="!status!.is_sm" size="small" @click="save('hardhat', hardhatProject)">{{
       t('Export Hardhat project', '导出 Hardhat 项目')
