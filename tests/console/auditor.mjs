@@ -30,11 +30,11 @@ const NOISE = `contract Noise {
 const PAYER_IBAN = 'DE89370400440532013000';
 
 function compileToken() {
-  const read = path => readFileSync(join(root, path.startsWith('@') ? 'web/node_modules' : 'contracts/src/finance', path), 'utf8');
+  const read = path => readFileSync(join(root, path.startsWith('@') ? 'web/node_modules' : 'contracts/src', path), 'utf8');
   const settings = { evmVersion: 'cancun', outputSelection: { '*': Object.fromEntries(['RegulatedToken', 'HolderList'].map(name => [name, ['abi', 'evm.bytecode.object']])) } };
   webPackage('@openzeppelin/contracts/package.json');
-  const { contracts } = runSolc({ language: 'Solidity', sources: { 'RegulatedToken.sol': { content: read('RegulatedToken.sol') } }, settings }, path => ({ contents: read(path) }));
-  return { ...contracts['RegulatedToken.sol'], ...contracts['HolderList.sol'] };
+  const { contracts } = runSolc({ language: 'Solidity', sources: { 'finance/RegulatedToken.sol': { content: read('finance/RegulatedToken.sol') } }, settings }, path => ({ contents: read(path) }));
+  return { ...contracts['finance/RegulatedToken.sol'], ...contracts['finance/HolderList.sol'] };
 }
 
 // A deployment through the Web3 port gives the node no ABI. The grant goes through the console, for its audit log.

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
 // The page Proofs: one of this group without a genesis, and those of the vectors against a given one.
+import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { accounts, root } from '../e2e/harness/chain.mjs';
@@ -28,11 +29,20 @@ export const run = () => withChain({ nodes: 1, args: ['--console', 'viewer'] }, 
   await page.getByLabel('Proof file').setInputFiles(file);
   await see(page, `Transaction ${hash} is at index 0`);
 
+  await see(page.locator('[data-trusted]'), 'This node’s');
+  for (const [content, error] of [['', 'is empty'], [Buffer.alloc(5 << 20, 'a'), 'exceeds 4 MiB']]) {
+    await page.getByLabel('Genesis file').setInputFiles(saved('genesis', content));
+    await see(page, error);
+    assert.equal(await page.getByText('Proof verified').count(), 0);
+  }
+  await type(page, 'Or paste the genesis or its 40-digit fingerprint', ' ');
+
   const row = named('sm row');
   await drop(page, JSON.stringify(row.proof));
   await see(page, 'the proof is for a different group');
   await page.getByLabel('Genesis file').setInputFiles(saved('genesis', utf16(geneses[row.genesis])));
   await see(page, 'contained "<b>12 元</b>"');
+  await see(page.locator('[data-trusted]'), 'The one that you provided');
   await look(page, 'proofs');
 
   await type(page, 'Or paste the genesis or its 40-digit fingerprint', named('event').facts.fingerprint);

@@ -34,6 +34,9 @@ async function usePage(place, page, dev) {
   const certificate = await downloaded(page, 'Download the certificate');
   assert.match(openssl('verify', '-CAfile', root, certificate), /OK/);
   await look(page, 'identities');
+  await type(page, 'New ID', 'bob');
+  await type(page, 'Registered ID', 'bob');
+  assert.doesNotMatch(await page.locator('main').innerText(), /Enrolment secret|Download the certificate/);
 
   await press(row, 'Revoke: ann');
   await press(page.getByRole('dialog'), 'Revoke');

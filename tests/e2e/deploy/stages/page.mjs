@@ -7,7 +7,7 @@
 import assert from 'node:assert/strict';
 import { execFileSync } from 'node:child_process';
 import { once } from 'node:events';
-import { appendFileSync, mkdtempSync, readFileSync, writeFileSync } from 'node:fs';
+import { appendFileSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { request } from 'node:http';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -30,6 +30,7 @@ const kHoldStarts = `mkdir -p $(dirname ${kDropIn})
 function initialise(parent = mkdtempSync(join(tmpdir(), 'page-'))) {
   const directory = join(parent, 'bank-a');
   execFileSync(hanse, ['deploy', 'init', directory]);
+  rmSync(join(directory, 'access.ini')); // The test calls the nodes without a credential.
   return { directory, file: join(directory, 'deploy.ini') };
 }
 
@@ -97,6 +98,14 @@ async function editSafely() {
     await press(section(page, 'node node2'), 'Delete');
     await save(page);
     assert.equal(read(), merged.replace('weight = 2', 'weight = 3').replace('\r\n[node node2]\r\nhost = host2\r\n', ''));
+
+    const second = await page.context().newPage();
+    await second.goto(page.url());
+    await fill(second, 'node node0', { weight: '4' });
+    await fill(page, 'node node1', { weight: '5' });
+    await save(second);
+    await page.reload();
+    assert.equal(await field(page, 'node node1', 'weight').inputValue(), '5', 'each tab keeps its own draft');
 
     const stranger = await newTab();
     await stranger.goto(link);
