@@ -28,7 +28,8 @@ std::string error_text_of(const Result<T>& result) {
 class TestAccessChain {
  public:
   explicit TestAccessChain(SitePlan site = {}, Suite certificates = Suite::standard) {
-    ChainPlan plan{.groups = {{"group0"}}, .node_count = 2, .fund_test_accounts = true};
+    // A chain with test accounts has no access policy yet.
+    ChainPlan plan{.groups = {{"group0"}}, .node_count = 2, .web3_chain_id = 7, .fund_test_accounts = true};
     plan.site = std::move(site);
     plan.certificates = certificates;
     EXPECT_EQ(error_text_of(write_chain(plan, at())), "");
