@@ -3,7 +3,7 @@
 // Every read of a component is a query, and everything that it does is an action. The result of either belongs to the
 // inputs, the user and the connection that produced it. Other inputs, another user or another group clear it. While it
 // may be out of date, the whole page is grey and shows no green (see `greyPageWhile`).
-import { onScopeDispose, ref, shallowReactive, watch, watchSyncEffect, type Ref, type WatchSource } from 'vue';
+import { onScopeDispose, ref, shallowReactive, toValue, watch, watchSyncEffect, type Ref, type WatchSource } from 'vue';
 import { messageOf } from '../text/format';
 import { ApiError, generation, isOffline, restarts, userChanges, type Arguments } from './client';
 import { callGroup, group, head, indexProgress, isHidden } from './node';
@@ -190,7 +190,9 @@ export function useAction<Value = unknown>(inputs: WatchSource[] = []): Action<V
     run,
     clear,
   });
-  let origin = 0;
+  const sources = [userChanges, group, ...inputs];
+  let origin = 0,
+    ranWith: unknown[] = [];
 
   function dropResult(): void {
     Object.assign(action, { isDone: false, value: undefined });
@@ -205,6 +207,7 @@ export function useAction<Value = unknown>(inputs: WatchSource[] = []): Action<V
   async function run(work: () => Promise<Value>): Promise<void> {
     if (action.isBusy) return;
     clear();
+    ranWith = sources.map(source => toValue(source));
     const startedAt = origin;
     action.isBusy = true;
     try {
@@ -216,7 +219,10 @@ export function useAction<Value = unknown>(inputs: WatchSource[] = []): Action<V
     action.isBusy = false;
   }
 
-  watch([userChanges, group, ...inputs], clear, { flush: 'sync' });
+  // A run may start between a change and this watcher, and then already belongs to the new inputs.
+  watch(sources, now => {
+    if (now.some((value, i) => value !== ranWith[i])) clear();
+  });
   watch(restarts, dropResult, { flush: 'sync' });
   return action;
 }
