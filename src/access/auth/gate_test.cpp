@@ -64,7 +64,7 @@ class GateTest : public testing::Test {
     return result ? result->client->caller().name : std::to_string(result.error().status);
   }
   net::HttpField owner_bearer() const {
-    const std::string saved = read_small_file(owner_token_file(directory_.path())).value();
+    const std::string saved = read_small_file(net::owner_token_file(directory_.path())).value();
     return {"Authorization", fmt::format("Bearer {}", trimmed(saved))};
   }
   net::HttpField bearer() const { return {"Authorization", "Bearer " + key_}; }
@@ -172,7 +172,7 @@ TEST_F(GateTest, TheOwnersTokenMayCallEveryMethod) {
   EXPECT_TRUE(authenticate(loopback_request({owner_bearer()})).value().client->authorise(kSomeTrace));
   EXPECT_EQ(who(remote_request({owner_bearer()})), "403");
   using std::filesystem::perms;
-  EXPECT_EQ(std::filesystem::status(owner_token_file(directory_.path())).permissions(),
+  EXPECT_EQ(std::filesystem::status(net::owner_token_file(directory_.path())).permissions(),
             perms::owner_read | perms::owner_write);
 }
 
