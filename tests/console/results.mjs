@@ -105,6 +105,7 @@ async function reportsOnlyDeliveries(page, dev) {
   await press(page, 'Stop');
   await see(page, 'unsubscribed');
   await see(page.getByRole('table'), 'last');
+  assert.match((await publish('too late')).answer.error.text, /no subscribers/);
   await look(page, 'amop-stopped');
 }
 

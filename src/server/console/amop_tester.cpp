@@ -16,44 +16,27 @@ std::string_view shown_part(BytesView data) { return as_text(data).substr(0, kMe
 
 }  // namespace
 
-void AmopTester::Inbox::add(const amop::Message& message) {
+std::shared_ptr<amop::Broker::Client> AmopTester::Inbox::add(const amop::Message& message) {
   const std::lock_guard lock(mutex);
   const auto topic = topics.find(message.topic);
-  if (topic == topics.end()) return;
+  if (topic == topics.end()) return nullptr;
   std::deque<Json>& messages = topic->second.messages;
   messages.push_front({{"at_ms", wall_ms()}, {"text", shown_part(message.data)}, {"size", message.data.size()}});
   messages.resize(std::min(messages.size(), kMessagesKept));
+  return topic->second.client.lock();
 }
 
-// Requires mutex_.
-bool AmopTester::subscribe() {
-  std::vector<std::string> names;
-  std::unique_lock lock(inbox_->mutex);
-  for (const auto& [name, topic] : inbox_->topics) names.push_back(name);
-  lock.unlock();
-  if (names.empty()) {
-    client_.reset();
-    return true;
-  }
-  if (!client_) {
-    const auto answer = [inbox = inbox_, &broker = broker_](std::uint64_t number, const amop::Message& message,
-                                                            amop::Read read) {
-      inbox->add(message);
-      read();
-      std::unique_lock lock(inbox->mutex);
-      const auto client = inbox->client.lock();
-      lock.unlock();
-      if (client) broker.answer(*client, number, {.data = to_bytes("received by the console")});
-    };
-    client_ = broker_.join({answer, [inbox = inbox_](const amop::Message& message, amop::Read read) {
-                              inbox->add(message);
-                              read();
-                            }});
-    lock.lock();
-    inbox_->client = client_;
-    lock.unlock();
-  }
-  return broker_.subscribe(*client_, std::move(names));
+std::shared_ptr<amop::Broker::Client> AmopTester::join() {
+  const auto answer = [inbox = inbox_, &broker = broker_](std::uint64_t number, const amop::Message& message,
+                                                          amop::Read read) {
+    const auto client = inbox->add(message);
+    read();
+    if (client) broker.answer(*client, number, {.data = to_bytes("received by the console")});
+  };
+  return broker_.join({answer, [inbox = inbox_](const amop::Message& message, amop::Read read) {
+                         inbox->add(message);
+                         read();
+                       }});
 }
 
 Result<Json> AmopTester::listen(const std::string& topic, std::int64_t listener) {
@@ -68,9 +51,18 @@ Result<Json> AmopTester::listen(const std::string& topic, std::int64_t listener)
   listened.listeners[listener] = std::chrono::steady_clock::now();
   Json messages = listened.messages;
   lock.unlock();
-  if (!is_new || subscribe()) return messages;
+  if (!is_new) return messages;
+  const auto client = join();
+  lock.lock();
+  listened.client = client;
+  lock.unlock();
+  if (broker_.subscribe(*client, {topic})) {
+    clients_[topic] = client;
+    return messages;
+  }
   lock.lock();
   inbox_->topics.erase(topic);
+  lock.unlock();
   return fail(Code::rate_limited, "the node's message queue is full; try again");
 }
 
@@ -97,13 +89,10 @@ void AmopTester::drop_unused_topics() {
   const auto too_old = std::chrono::steady_clock::now() - kListensFor;
   for (auto& [name, topic] : inbox_->topics)
     std::erase_if(topic.listeners, [&](const auto& one) { return one.second < too_old; });
-  const std::size_t gone = std::erase_if(inbox_->topics, [](const auto& one) { return one.second.listeners.empty(); });
+  std::erase_if(inbox_->topics, [](const auto& one) { return one.second.listeners.empty(); });
   lock.unlock();
-  if (gone > 0 && !subscribe()) {
-    client_.reset();
-    lock.lock();
-    inbox_->topics.clear();
-  }
+  // Only a holder of mutex_ changes the set of topics.
+  std::erase_if(clients_, [&](const auto& one) { return !inbox_->topics.contains(one.first); });
 }
 
 Result<Json> AmopTester::publish(amop::Message message, bool to_all) {

@@ -28,22 +28,24 @@ class AmopTester {
   struct Topic {
     std::map<std::int64_t, std::chrono::steady_clock::time_point> listeners;  // when each last polled
     std::deque<Json> messages;
+    std::weak_ptr<amop::Broker::Client> client;
   };
   // Shared with the broker's listener, which may be called for a moment after the tester is gone.
   struct Inbox {
     std::mutex mutex;
     std::map<std::string, Topic> topics;
-    std::weak_ptr<amop::Broker::Client> client;
 
-    void add(const amop::Message& message);
+    // Returns the topic's client, or null if nobody listens any longer.
+    std::shared_ptr<amop::Broker::Client> add(const amop::Message& message);
   };
-  bool subscribe();
+  std::shared_ptr<amop::Broker::Client> join();
   void drop_unused_topics();
 
   amop::Broker& broker_;
   const std::shared_ptr<Inbox> inbox_ = std::make_shared<Inbox>();
-  std::mutex mutex_;  // Guards client_, and serialises changes to the set of topics.
-  std::shared_ptr<amop::Broker::Client> client_;
+  std::mutex mutex_;  // Guards clients_, and serialises changes to the set of topics.
+  // One for each topic, because the broker keeps a topic for some seconds after a remaining client has dropped it.
+  std::map<std::string, std::shared_ptr<amop::Broker::Client>> clients_;
 };
 
 }  // namespace hanse::console
