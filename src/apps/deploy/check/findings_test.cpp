@@ -169,7 +169,8 @@ TEST(DeployCheck, PredictsWhichFailureStallsANewChain) {
 }
 
 TEST(DeployCheck, NamesBothHostsThatShareAnAddress) {
-  const CheckedFleet fleet(4, {{"h1", "address = 10.0.0.2"}});
+  CheckedFleet fleet;
+  fleet.deployment.hosts[0].address = "10.0.0.2";
   ASSERT_EQ(fleet.labels(), (FindingLabels{"error h1 network", "error h2 network"}));
   EXPECT_EQ(fleet.texts()[0], "n1 has the same address as n2: 10.0.0.2:30300");
 }

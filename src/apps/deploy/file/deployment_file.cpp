@@ -118,6 +118,18 @@ std::string host_in_destination(std::string_view destination) {
   return is_uri && with_port ? with_port->host : std::string(destination);
 }
 
+// Returns true if the hosts share an address, or an ssh destination apart from the user.
+bool is_same_machine(const Host& a, const Host& b) {
+  const auto destination = [](const Host& host) {
+    std::string_view text = host.ssh;
+    if (text.starts_with("ssh://")) text.remove_prefix(6);
+    text.remove_prefix(text.rfind('@') + 1);
+    if (text.ends_with(":22")) text.remove_suffix(3);
+    return in_lower_case(text);
+  };
+  return in_lower_case(a.address) == in_lower_case(b.address) || destination(a) == destination(b);
+}
+
 Host read_host(Section& section, const Host& defaults, Deployment& deployment) {
   Host host = read_host_defaults(section, defaults, deployment);
   host.name = section.name();
@@ -134,6 +146,10 @@ Host read_host(Section& section, const Host& defaults, Deployment& deployment) {
     section.reject("address", "must be the name or IP address at which other hosts reach this one, without a port");
   host.zone = section.text("zone");
   if (std::ranges::count(deployment.hosts, host.name, &Host::name) > 0) section.reject("", "is defined twice");
+  for (const Host& other : deployment.hosts)
+    if (other.zone != host.zone && is_same_machine(other, host))
+      section.reject("", fmt::format("has the address or ssh destination of {}, but another zone; correct one of them",
+                                     other.name));
   return host;
 }
 
@@ -248,16 +264,28 @@ void add_process(Section section, Process process, Deployment& deployment) {
     if (certificate.name.size() > kCertificateNameSizeMax)
       section.reject("",
                      fmt::format("needs a shorter name, because {} is too long for a certificate", certificate.name));
-  std::map<std::uint16_t, std::string> users;
+  const Host* const host = deployment.find_host(process.host);
+  const auto shares_machine = [&](const Process& other) {
+    const Host* const other_host = deployment.find_host(other.host);
+    return host != nullptr && other_host != nullptr && is_same_machine(*host, *other_host);
+  };
+  std::map<std::uint16_t, const Process*> users;
   // A reinstalled host can give a removed node's ports to its replacement.
   for (const Process& other : deployment.processes)
-    if (other.host == process.host && other.role != Role::removed && process.role != Role::removed)
-      for (const Port& port : other.ports) users[port.number] = other.name;
+    if (other.role != Role::removed && process.role != Role::removed && shares_machine(other))
+      for (const Port& port : other.ports) users[port.number] = &other;
   for (const Port& port : process.ports) {
     if (port.number == 0) section.reject(port.purpose, "must be a fixed port, not 0");
-    if (const auto [user, is_free] = users.try_emplace(port.number, process.name); !is_free)
-      section.reject("", fmt::format("needs port {} on {}, which {} already uses; set port_offset or {}", port.number,
-                                     process.host, user->second, port.purpose));
+    const auto [entry, is_free] = users.try_emplace(port.number, &process);
+    if (is_free) continue;
+    const Process& user = *entry->second;
+    const std::string remedy =
+        user.host == process.host
+            ? fmt::format("; set port_offset or {}", port.purpose)
+            : fmt::format(" on {}; the two hosts have the same address or ssh destination, so correct one of them",
+                          user.host);
+    section.reject(
+        "", fmt::format("needs port {} on {}, which {} already uses{}", port.number, process.host, user.name, remedy));
   }
   deployment.processes.push_back(std::move(process));
 }

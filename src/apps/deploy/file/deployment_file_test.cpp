@@ -28,6 +28,19 @@ TEST(DeploymentFile, DerivesAddressesAndPortsFromTheSshDestination) {
   EXPECT_EQ(deployment.processes.at(0).monitoring, "127.0.0.1:8602");
 }
 
+TEST(DeploymentFile, TreatsHostsWithOneAddressOrDestinationAsOneMachine) {
+  const auto with = [](const std::string& host, const std::string& node = "") {
+    return parse_file(kOneNode + "[host beta]\n" + host + "[node node1]\nhost = beta\n" + node);
+  };
+  for (const std::string same : {"ssh = other@10.0.0.1\n", "ssh = 10.0.0.2\naddress = 10.0.0.1\n",
+                                 "ssh = ssh://10.0.0.1:22\naddress = 10.0.0.2\n"}) {
+    EXPECT_TRUE(with(same).error().text.contains("the same address or ssh destination")) << same;
+    EXPECT_TRUE(with(same + "zone = b\n", "port_offset = 1\n").error().text.contains("another zone")) << same;
+    EXPECT_TRUE(with(same, "port_offset = 1\n")) << same;
+  }
+  EXPECT_TRUE(with("ssh = ssh://10.0.0.1:2202\naddress = 10.0.0.2\nzone = b\n"));
+}
+
 TEST(DeploymentFile, PrefersANodesOwnSettingToTheSharedOne) {
   const auto deployment =
       parse_file(kOneNode + "log.level = debug\n[settings]\nlog.level = warn\nstorage.join = snapshot\n");

@@ -106,6 +106,9 @@ async function editSafely() {
     await save(second);
     await page.reload();
     assert.equal(await field(page, 'node node1', 'weight').inputValue(), '5', 'each tab keeps its own draft');
+    await fill(page, 'host host0', { ssh: 'admin@127.0.0.2' });
+    await fill(page, 'host host1', { ssh: 'admin@127.0.0.2' });
+    await see(page, 'address or ssh destination');
 
     const stranger = await newTab();
     await stranger.goto(link);
