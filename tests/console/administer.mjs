@@ -35,15 +35,15 @@ async function submit(page, button = 'Run') {
 
 // Returns requests with only the required parameters, with all parameters, and with each choice.
 function sampleRequests({ name, parameters }) {
-  const sampleOf = one => Array(one.is_list ? 2 : 1).fill(one.choices[0] ?? SAMPLES[one.type]);
+  const sampleOf = one => Array(one.is_list ? 2 : 1).fill(one.choices[0] ?? (one.name === 'expiry' ? '2h' : SAMPLES[one.type]));
   const request = (some, values = {}) => ({
     name,
     values: { ...Object.fromEntries(some.filter(one => !['upload', 'password'].includes(one.type)).map(one => [one.name, sampleOf(one)])), ...values },
     file: some.filter(one => one.type === 'upload').map(one => [one.name, '']),
   });
   const required = parameters.filter(one => one.is_required);
-  const exclusive = ['voting_group', 'no_proposal'];
-  return [request(required), ...exclusive.map(omitted => request(parameters.filter(one => one.name !== omitted))),
+  const exclusive = [['voting_group', 'expiry'], ['no_proposal', 'expiry_blocks']];
+  return [request(required), ...exclusive.map(omitted => request(parameters.filter(one => !omitted.includes(one.name)))),
     ...parameters.flatMap(one => one.choices.map(choice => request(required, { [one.name]: choice })))];
 }
 

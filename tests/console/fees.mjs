@@ -80,7 +80,7 @@ async function pay(page, from, to, amount, outcome) {
 async function spendEverything(page, chain) {
   await pay(page, 'poor', rich, '0', 'Insufficient funds: this costs 0.0000253 coins');
   await pay(page, 'rich', poor, '1 ether', /insufficient funds/i);
-  await pay(page, 'rich', poor, '21001 gwei');
+  await pay(page, 'rich', poor, '25301 gwei');
   await pay(page, 'poor', rich, '1 gwei');
   assert.equal(await rpc(chain.web3(0), 'eth_getBalance', poor.address, 'latest'), '0x0');
 }

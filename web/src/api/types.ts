@@ -142,7 +142,7 @@ export interface TransactionSummary {
   created: string | null;
   event_count: number;
   events?: LogEntry[];
-  omitted_events?: number; // In an address's list: its events that `events` leaves out.
+  omitted_events?: number; // In an address's list, this counts only that address's events.
 }
 
 export interface Transaction extends TransactionSummary {

@@ -355,10 +355,12 @@ Result<Json> transaction(const Call& call) {
   for (auto i = static_cast<std::size_t>(call.arguments.number_or("from", 0));
        i < receipt.logs.size() && events.size() < kEventsOfPage; ++i)
     events.push_back(event_json(receipt.logs[i], i, kDataShownMax));
+  const std::size_t omitted = receipt.logs.size() - events.size();
   answer.update({{"output", hex_of_first(receipt.output, kDataShownMax)},
                  {"message", receipt.message},
                  {"gas_price", receipt.effective_gas_price.to_decimal()},
-                 {"events", std::move(events)}});
+                 {"events", std::move(events)},
+                 {"omitted_events", omitted}});
   const auto movements = find_movements(call, receipt);
   answer["coin_movements"] = movements_json(movements);
   answer["coins"] = movements ? account_amounts(*movements, tx.sender) : Json();
