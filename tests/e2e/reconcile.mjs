@@ -26,6 +26,8 @@ const kMegabytesMax = 500;
 const kRules = `
 [reconcile]
 time_zone = Europe/Berlin
+[file]
+total_labels = Total, Summe, 合计
 [chain]
 table = bank_evt_paid
 [field.id]
@@ -42,6 +44,8 @@ normalize = bytes_as_text
 file = Amount
 chain = amount
 decimals = 18
+currency = EUR
+file_default_currency = EUR
 [time]
 file = Booked
 [match.by_id]
@@ -59,11 +63,13 @@ chain = to_address
 [amount]
 file = Amount
 chain = amount
+currency = none
 [time]
 file = Day
 [match.sums]
 keys = to
 group = chain
+time_tolerance = 3d
 `;
 
 const python = join(root, 'build/tools/export-python/bin/python');

@@ -40,7 +40,7 @@ TEST_F(Statements, NeedNoColumnMapping) {
   match = "[match.all]\nkeys=reference,date\n";
   for (const std::string& text : {statement.camt(), statement.mt940(), statement.bai2(), statement.ofx()}) {
     expect_text(run(text), "matched 2:2");
-    EXPECT_TRUE(summary.is_clean()) << text;
+    EXPECT_TRUE(summary.verdict().has_passed()) << text;
   }
 }
 
@@ -53,7 +53,8 @@ TEST_F(Statements, AreNeverCleanWhenCutAnywhere) {
   for (const std::string& text : {statement.camt(), statement.mt940(), statement.bai2(), statement.ofx()}) {
     for (std::size_t cut = 1; cut < 40; ++cut) {
       if (text.starts_with("01,") && cut < 7) continue;  // BAI2 ends with counts.
-      EXPECT_FALSE(run(text.substr(0, text.size() - cut)).contains("matched") && summary.is_clean()) << cut << text;
+      EXPECT_FALSE(run(text.substr(0, text.size() - cut)).contains("matched") && summary.verdict().has_passed())
+          << cut << text;
     }
   }
 }
@@ -108,7 +109,7 @@ TEST_F(Statements, AreComparedWithThePeriod) {
     EXPECT_TRUE(has_note("The statements cover only 2026-01-01 to 2026-01-01")) << text;
     request.from = "2026-01-02";
     run(text);
-    EXPECT_FALSE(summary.is_clean()) << text;
+    EXPECT_FALSE(summary.verdict().has_passed()) << text;
   }
 }
 
@@ -142,10 +143,10 @@ TEST_F(Statements, AreInDoubtIfATransferBypassesTheAccountThatSetsTheSign) {
   ledger.payments = {{.reference = "A", .cents = "100", .from = "0xbb", .to = own},
                      {.reference = "B", .cents = "250", .from = own, .to = "0xbb"}};
   expect_text(run(statement.camt(), rules), "matched 2:2");
-  EXPECT_TRUE(summary.is_clean());
+  EXPECT_TRUE(summary.verdict().has_passed());
   ledger.payments[0].to = "0xcc";
   expect_text(run(statement.camt(), rules), "matched 2:2");
-  EXPECT_FALSE(summary.is_clean());
+  EXPECT_FALSE(summary.verdict().has_passed());
 }
 
 TEST_F(Statements, OmitAPaymentToOneselfUnlessOnlyOneDirectionIsCompared) {
@@ -154,10 +155,10 @@ TEST_F(Statements, OmitAPaymentToOneselfUnlessOnlyOneDirectionIsCompared) {
                      {.reference = "B", .cents = "250", .from = own, .to = "0xbb"},
                      {.reference = "C", .cents = "700", .from = own, .to = own}};
   expect_text(run(statement.camt(), rules), "matched 2:2");
-  EXPECT_TRUE(summary.is_clean());
+  EXPECT_TRUE(summary.verdict().has_passed());
   const TestStatement debits{{{"B", -250}, {"C", -700}}};
   expect_text(run(debits.camt(), rules + "\n[chain.only]\nfrom_address = " + own), "matched 2:2");
-  EXPECT_TRUE(summary.is_clean());
+  EXPECT_TRUE(summary.verdict().has_passed());
 }
 
 TEST_F(Statements, ReadTheDialectsOfMt940AndBai2) {
@@ -176,13 +177,13 @@ TEST_F(Statements, MustFollowEachOther) {
   const TestStatement first{{{"A", 100}}}, second{{{"B", -250}}, first.closing()}, later{{{"B", -250}}, 5};
   request.more_files = {save("first.xml", first.camt())};
   EXPECT_EQ(run(second.camt()), "matched 2:2, not_data 2:0");
-  EXPECT_TRUE(summary.is_clean());
+  EXPECT_TRUE(summary.verdict().has_passed());
   EXPECT_EQ(run(later.camt()), "matched 2:2, not_data 2:0");
   EXPECT_TRUE(has_note("In doubt: the balances"));
   run(later.camt(), "[file]\noverlap=skip");
-  EXPECT_FALSE(summary.is_clean());
+  EXPECT_FALSE(summary.verdict().has_passed());
   run(statement.camt(), "[file]\noverlap=skip");
-  EXPECT_TRUE(summary.is_clean());
+  EXPECT_TRUE(summary.verdict().has_passed());
   request.more_files.clear();
   run(replaced(statement.mt940(), ":62F:", ":62M:"));
   EXPECT_TRUE(has_note("In doubt: a page"));
@@ -200,9 +201,9 @@ TEST_F(Statements, StayWithinTheLimitsOfXml) {
 TEST_F(BankFiles, CountARowOfSeveralFilesOnce) {
   request.more_files = {save("second.csv", "Amount;Ref\n1;A\n-2,50;B\n")};
   EXPECT_EQ(run("Ref,Amount\nA,1\n"), "matched 2:2, excluded 1:0");
-  EXPECT_FALSE(summary.is_clean());
+  EXPECT_FALSE(summary.verdict().has_passed());
   EXPECT_EQ(run("Ref,Amount\nA,1\n", "[file]\noverlap=skip"), "matched 2:2, excluded 1:0");
-  EXPECT_TRUE(summary.is_clean());
+  EXPECT_TRUE(summary.verdict().has_passed());
   EXPECT_EQ(run("Ref,Amount\nA,1\n", "[file]\noverlap=keep"), "duplicate 1:0, matched 2:2");
   EXPECT_EQ(run("Ref,Amount\nA,1\nA,1\n"), "duplicate 1:0, matched 2:2, excluded 1:0");
 }
@@ -223,7 +224,7 @@ TEST_F(BankFiles, MayBeZippedOrHaveSeveralSheets) {
   EXPECT_EQ(run(read("book.xlsx"), "[file]\nsheets=X,A"), "only_in_file 1:0, only_on_chain 0:1, matched 1:1");
 }
 
-TEST_F(BankFiles, AreInDoubtIfAnUnreadSheetHasNumbers) {
+TEST_F(BankFiles, AreInDoubtIfASheetWasNotRead) {
   const auto run_with = [&](const std::vector<TextRow>& second, const std::string& rules = "") {
     auto writer = tabular::XlsxWriter::create(path("book.xlsx")).value();
     for (const auto& rows : {std::vector<TextRow>{{"Ref", "Amount"}, {"A", "1"}, {"B", "-2.5"}}, second}) {
@@ -232,14 +233,14 @@ TEST_F(BankFiles, AreInDoubtIfAnUnreadSheetHasNumbers) {
     }
     EXPECT_TRUE(writer.finish());
     EXPECT_EQ(run(read("book.xlsx"), rules), "matched 2:2, not_data 1:0");
-    return summary.is_clean();
+    return summary.verdict().has_passed();
   };
   EXPECT_FALSE(run_with({{"X", "9"}}));
   EXPECT_FALSE(run_with({{"Amount", "Ref"}, {"9", "X"}}));
   EXPECT_FALSE(run_with({{"2026-01-02", "Rent", "9.50"}}));
   EXPECT_TRUE(run_with({{"X", "9"}}, "[file]\nsheet=Data"));
   EXPECT_FALSE(run_with({{"Closing balance", "8.50"}}));
-  EXPECT_TRUE(run_with({{"Customer", "Acme"}, {"Created", "2026-02-01"}}));
+  EXPECT_FALSE(run_with({{"Customer", "Acme"}, {"Created", "2026-02-01"}}));
 }
 
 TEST_F(BankFiles, MayHaveOverpunchedSigns) {
@@ -248,33 +249,83 @@ TEST_F(BankFiles, MayHaveOverpunchedSigns) {
             "matched 2:2");
 }
 
-TEST_F(BankFiles, HaveTheirCurrencyColumnCheckedByDefault) {
-  const std::string csv = "Ref,Amount,Währung\nA,1,EUR\nB,-2.50,USD\n";
-  EXPECT_EQ(run(csv, "[amount]\ncurrency=EUR"), "only_on_chain 0:1, unreadable 1:0, matched 1:1");
-  run(csv);
-  EXPECT_FALSE(summary.is_clean());
-  run(csv, "[amount]\nfile_currency=none");
-  EXPECT_TRUE(summary.is_clean());
+// Each way of stating the currency @, with the rules that it needs.
+constexpr std::pair<std::string_view, const char*> kCurrencyForms[] = {
+    {"Ref,Amount,Währung\nA,1,@\n", ""},
+    {"Ref,Amount,Cur\nA,1,@\n", "file_currency=Cur"},
+    {"Ref,Amount\nA,1.00 @\n", ""},
+    {"Ref,Amount (@)\nA,1\n", ""},
+    {"Ref,金额（@）\nA,1\n", ""},
+    {"Currency: @\nRef,Amount\nA,1\n", ""},
+    {"Account currency,@\nRef,Amount\nA,1\n", ""},
+    {"Ref,Amount\nA,1\n", "file_default_currency=@"},
+};
+
+TEST_F(BankFiles, AreCleanOnlyIfBothSidesStateTheSameCurrency) {
+  ledger.payments.pop_back();
+  file_currency.clear();
+  columns = "[field.ref]\nfile=Ref\nchain=reference\n[amount]\nfile=$2\nchain=cents\ndecimals=2\n";
+  const auto is_clean = [&](std::string csv, std::string rules, const char* currency) {
+    std::string& text = csv.contains('@') ? csv : rules;
+    text = replaced(text, "@", currency);
+    summary.doubts.fail();
+    run(csv, "[amount]\n" + rules);
+    return summary.verdict().has_passed();
+  };
+  for (const auto& [csv, rules] : kCurrencyForms) {
+    for (const auto& [symbol, rule, is_stated] : {std::tuple("EUR", "", true),
+                                                  {"EURC", "\ncurrency=eur", true},
+                                                  {"CASH", "\ncurrency=EUR", true},
+                                                  {"EURC", "", false},
+                                                  {"", "", false}}) {
+      ledger.symbol = symbol;
+      for (const char* currency : {"EUR", "€", "USD", "$"})
+        EXPECT_EQ(is_clean(std::string(csv), std::string(rules) + rule, currency),
+                  is_stated && (currency[0] == 'E' || currency == std::string("€")))
+            << csv << currency << " " << symbol << rule;
+    }
+  }
 }
 
-TEST_F(BankFiles, AreInOneCurrency) {
-  const std::string mixed = "Ref,Amount\nA,1.00 JPY\nB,-€2.50\n";
-  EXPECT_EQ(run(mixed), "matched 2:2");
-  EXPECT_FALSE(summary.is_clean());
-  EXPECT_EQ(run(mixed, "[amount]\ncurrency=eur"), "only_on_chain 0:1, unreadable 1:0, matched 1:1");
-  EXPECT_EQ(run("Ref,Amount\nA,$1\nB,-2.50 CAD\n"), "matched 2:2");
-  EXPECT_TRUE(has_note("amounts are in CAD."));
-  EXPECT_EQ(run("Ref,Amount,Ccy\nA,1,usd\nB,-2.50,CAD\n", "[amount]\ncurrency=USD\nfile_currency=Ccy"),
-            "only_on_chain 0:1, unreadable 1:0, matched 1:1");
+TEST_F(BankFiles, AreInDoubtIfARowStatesNoCurrency) {
+  file_currency.clear();
+  for (const char* csv : {"Ref,Amount\nA,1\nB,-2.5\n", "Ref,Amount,Ccy\nA,1,EUR\nB,-2.5,\n",
+                          "Ref,Amount,Original currency\nA,1,EUR\nB,-2.5,EUR\n", "EUR\nRef,Amount\nA,1\nB,-2.5\n"}) {
+    EXPECT_EQ(run(csv, "[amount]\ncurrency=EUR").substr(0, 11), "matched 2:2");
+    EXPECT_EQ(summary.verdict().name(), "incomplete") << csv;
+    EXPECT_FALSE(summary.is_currency_checked) << csv;
+  }
+  run("Ref,Amount,Ccy\nA,1,EUR\nB,-2.5,EUR\n", "[amount]\nfile_currency=none");
+  EXPECT_EQ(summary.verdict().name(), "incomplete");
+  ledger.symbol = "BOND";
+  run("Ref,Amount\nA,1\nB,-2.5\n", "[amount]\ncurrency=none");
+  EXPECT_EQ(summary.verdict().name(), "passed");
+}
+
+TEST_F(BankFiles, DoNotLetTheDefaultCurrencyOverruleAColumn) {
+  const std::string csv = "Ref,Amount,Transaction Currency\nA,1,USD\nB,-2.5,USD\n";
+  run(csv);
+  EXPECT_TRUE(has_note("In doubt: row 2 has USD in column $3"));
+  run(csv, "[amount]\nfile_currency=none");
+  EXPECT_TRUE(summary.verdict().has_passed());
+}
+
+TEST_F(BankFiles, NeedRulesThatAgreeWithTheTokensSymbol) {
+  for (const char* symbol : {"EUR", "€", "EURC", "eEUR"}) {
+    ledger.symbol = symbol;
+    for (const std::string currency : {"USD", "none"})
+      expect_text(run("Ref,Amount\nA,1\n", "[amount]\ncurrency=" + currency), "has the symbol");
+  }
 }
 
 TEST_F(BankFiles, MayHaveSeveralCurrenciesIfEachHasItsToken) {
   ledger.payments[1].token = "0x02";
+  ledger.symbol = "CASH";
   save("tokens.csv", "EUR,0x01\nUSD,0x02\n");
   const std::string rules =
       "compare=token\n[amount]\nfile_currency=Ccy\n[field.token]\nfile=Ccy\nchain=token_address\nlookup=tokens.csv";
   EXPECT_EQ(run("Ref,Amount,Ccy\nA,1,EUR\nB,-2.5,USD\n", rules), "matched 2:2");
-  EXPECT_TRUE(summary.is_clean());
+  EXPECT_TRUE(summary.verdict().has_passed());
 }
 
 TEST_F(BankFiles, ExplainTheirBalances) {
@@ -284,12 +335,12 @@ TEST_F(BankFiles, ExplainTheirBalances) {
                                                            {"A,1,11\nB,-2.5,8\n", false},
                                                            {"A,1,\nB,-2.5,\n", false}}) {
     EXPECT_EQ(run("Ref,Amount,Saldo\n" + rows, "[amount]\nbalance=Saldo"), "matched 2:2");
-    EXPECT_EQ(summary.is_clean(), is_clean) << rows;
+    EXPECT_EQ(summary.verdict().has_passed(), is_clean) << rows;
   }
   const std::string rules = "[file]\nopening_labels=Old balance\nclosing_labels=New balance",
                     rows = "Ref,Amount\nA,1\nB,-2.5\n";
   EXPECT_EQ(run("New balance: 8.50\n" + rows + "Old balance,10\n", rules), "matched 2:2, not_data 2:0");
-  EXPECT_TRUE(summary.is_clean());
+  EXPECT_TRUE(summary.verdict().has_passed());
   EXPECT_EQ(run("Old balance,10\n" + rows + "New balance,9\n", rules), "wrong_total 1:0, matched 2:2, not_data 1:0");
 }
 
@@ -313,7 +364,9 @@ TEST_F(BankFiles, AreFilteredByRangesPatternsAndQuotedValues) {
     EXPECT_EQ(run(csv, rules), only_a) << rules;
   EXPECT_EQ(run(csv, "[file.only]\nMemo >= 5"), "matched 2:2");
   EXPECT_EQ(run(csv, "[chain.except]\ncents >= 1.01\ncents <= -2.5"), "only_in_file 1:0, matched 1:1, excluded 0:1");
-  EXPECT_EQ(bridge(kChain), "only_in_file 0, matched 1, excluded: by the filter on cents -2.5, Net movement -1.5");
+  EXPECT_EQ(
+      bridge(kChain),
+      "only_in_file 0, matched 1, excluded: by the filter on cents -2.5, Less excluded chain rows 2.5, Net movement 1");
 }
 
 TEST_F(BankFiles, KeepAnAcceptedRowWhenItMoves) {

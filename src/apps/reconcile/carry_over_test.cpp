@@ -32,6 +32,15 @@ TEST_F(CarriedRows, AgeUntilALateRowMatchesThem) {
   EXPECT_EQ(run_days(4, 4, ""), "");
 }
 
+TEST_F(CarriedRows, KeepNoDoubtAboutTheHeadOnceALaterRunHasConfirmedIt) {
+  ledger.head_doubt = "the node may lack blocks.";
+  run_days(1, 1, a);
+  EXPECT_EQ(summary.verdict().name(), "incomplete");
+  ledger.head_doubt.clear();
+  run_days(2, 2, b);
+  EXPECT_EQ(summary.verdict().name(), "passed");
+}
+
 TEST_F(CarriedRows, AreReplacedByACorrectedFile) {
   EXPECT_EQ(run_days(1, 2, a + "B,9,2026-01-02\n"), "different 1:1, matched 1:1");
   EXPECT_EQ(run_days(2, 3, b + c), "matched 2:2, withdrawn 1:0");

@@ -13,7 +13,12 @@
 // Days without a statement prove nothing, because banks skip empty days. Nor do banks' references, which may repeat.
 // One correct set need not be clean: a return in a format that cannot mark it, under a filter on the amount's sign.
 //
+// Returns may be reduced by a fee. No run may be clean if it compares amounts whose currency differs or is not stated,
+// or if the rules name the date, and a payment is on the chain on another day.
+//
 // HANSE_HISTORY_SEEDS sets the number of histories.
+#include <re2/re2.h>
+
 #include <set>
 
 #include "apps/reconcile/test_history.hpp"
@@ -26,13 +31,15 @@ namespace {
 enum class Filter : std::uint8_t { none, credits, only_payments, except_fees };
 // clang-format off
 enum class Change : std::uint8_t {
-  none, reorder, chain_delays, chain_lacks, chain_repeats, chain_alters, chain_hides,
+  none, reorder, other_currency, no_currency, other_token, chain_delays, chain_postpones, chain_lacks, chain_repeats, chain_alters, chain_keeps_returned,
+  chain_hides,
   drop_statement, repeat_statement, drop_row, repeat_row, alter_amount, flip_sign, alter_balance, alter_date,
-  blank_type, blank_amount };
+  blank_type, blank_amount, unknown_type };
 constexpr std::array kChangeNames{
-  "none", "reorder", "chain_delays", "chain_lacks", "chain_repeats", "chain_alters", "chain_hides",
+  "none", "reorder", "other_currency", "no_currency", "other_token", "chain_delays", "chain_postpones",
+  "chain_lacks", "chain_repeats", "chain_alters", "chain_keeps_returned", "chain_hides",
   "drop_statement", "repeat_statement", "drop_row", "repeat_row", "alter_amount", "flip_sign", "alter_balance",
-  "alter_date", "blank_type", "blank_amount" };
+  "alter_date", "blank_type", "blank_amount", "unknown_type" };
 // clang-format on
 enum class Verdict : std::uint8_t { clean, not_clean, either };
 
@@ -51,6 +58,7 @@ struct History {
   std::vector<int> last_days = {};  // of each run
   std::vector<Statement> truth = {}, files = {};
   std::vector<Entry> chain = {};
+  int postponed_day = INT_MAX;
   int changed_run = INT_MAX;  // the first run whose files are not the truth
 
   int draw(int low, int high) {
@@ -73,6 +81,7 @@ struct History {
       const auto original = pick(undoable);
       entry = {original->reference, -original->cents, original->is_fee};
       entry.undo = kind == 6 && !entry.is_fee ? Entry::Undo::returned : Entry::Undo::reversed;
+      if (entry.undo == Entry::Undo::returned && entry.cents < -250 && random.chance(1, 2)) entry.cents += 250;
       undoable.erase(original);
     } else {
       undoable.push_back(entry);
@@ -141,9 +150,18 @@ struct History {
 
   // These two return false if the history has nothing to change.
   bool change_chain() {
+    if (change == Change::chain_keeps_returned) {
+      filter = Filter::credits;
+      chain = compared_entries(truth);
+      return std::erase_if(chain, [](const Entry& entry) { return entry.cents < 0; }) > 0;
+    }
     if (chain.empty()) return false;
     const auto entry = pick(chain);
     if (change == Change::chain_delays) entry->day += draw(1, 2);
+    if (change == Change::chain_postpones) {
+      if (layout < Layout::running_csv || entry->day == last_days.back()) return false;
+      postponed_day = entry->day++;
+    }
     if (change == Change::chain_alters) entry->cents += 1;
     if (change == Change::chain_repeats) chain.push_back(Entry(*entry));
     if (change == Change::chain_lacks) chain.erase(entry);
@@ -170,6 +188,7 @@ struct History {
     if (change == Change::alter_balance) (layout == Layout::running_csv ? entry->balance : statement->closing) += 1;
     if (change == Change::alter_date) entry->day = entry->value_day = -20;
     if (change == Change::blank_type) entry->blank = Entry::Blank::type;
+    if (change == Change::unknown_type) entry->blank = Entry::Blank::known_type;
     if (change == Change::blank_amount) entry->blank = Entry::Blank::amount;
     if (change == Change::drop_statement) files.erase(statement);
     if (change == Change::repeat_statement) {
@@ -232,6 +251,10 @@ struct History {
   }
 
   Verdict verdict(int run) const {
+    const auto is_in_run = [&](const Entry& entry) { return entry.day <= last_day(run); };
+    if (change >= Change::other_currency && change <= Change::other_token)
+      return std::ranges::any_of(chain, is_in_run) ? Verdict::not_clean : Verdict::either;
+    if (postponed_day <= last_day(run)) return Verdict::not_clean;
     const bool is_chain_right =
         money(chain, run) == money(compared_entries(truth), run) && change != Change::chain_hides;
     const auto has_return = [&](const Statement& statement) {
@@ -249,15 +272,16 @@ struct History {
   }
 
   std::string rules(int run) const {
-    std::string text = kStatementRules + layout_rules(layout) +
+    std::string text = kStatementRules + ("currency=EUR\n" + layout_rules(layout)) +
                        "[reconcile]\nstate=state\n[match.all]\nkeys=ref,amount\nambiguous=pair\n";
+    if (change != Change::chain_postpones) text += "time_tolerance=any\n";
     const bool is_table = layout >= Layout::running_csv;
     if (layout == Layout::running_csv && states_order)
       text += is_newest_first ? "[file]\norder=newest_first\n" : "[file]\norder=oldest_first\n";
     if (filter == Filter::credits) text += "[file.only]\namount >= 0\n";
     if (filter == Filter::only_payments)
       text += is_table ? "[file.only]\nStatus=settled\n" : "[file.only]\ntype ~= TRF|195|495|XFER\n";
-    if (filter == Filter::except_fees)
+    if (filter == Filter::only_payments || filter == Filter::except_fees)
       text += is_table ? "[file.except]\nStatus=internal\n" : "[file.except]\ntype ~= CHG|698|398|FEE\n";
     if (has_balance_rule) text += fmt::format("[balance]\ntoken=0x{:040}\noffset={}\n", 1, decimal(offset(run)));
     return text;
@@ -279,6 +303,10 @@ struct History {
       rest = rest.subspan(count);
     }
     if (change == Change::reorder) shuffle(texts);
+    for (std::string& text : texts) {
+      if (change == Change::other_currency) RE2::GlobalReplace(&text, "EUR", "USD");
+      if (change == Change::no_currency) RE2::GlobalReplace(&text, "EUR", "");
+    }
     return texts;
   }
 };
@@ -315,9 +343,11 @@ class Histories : public testing::Test {
     History history{Prng(seed)};
     history.generate();
     if (history.change >= Change::drop_statement && !history.change_files()) return;
-    if (history.change > Change::reorder && history.change < Change::chain_hides && !history.change_chain()) return;
+    if (history.change >= Change::chain_delays && history.change < Change::chain_hides && !history.change_chain())
+      return;
     TestLedger ledger;
     ledger.decimals = 2;
+    if (history.change == Change::other_token) ledger.symbol = "USDC";
     ledger.opening = kChainOpening + (history.change == Change::chain_hides ? 1 : 0);
     transcript_ = fmt::format("seed {}; the chain opens with {} cents\n", seed, ledger.opening);
     std::ranges::stable_sort(history.chain, {}, &Entry::day);
@@ -335,15 +365,19 @@ class Histories : public testing::Test {
       if (texts.empty()) continue;
       auto summary = reconcile(history, run, texts, ledger);
       const auto asks_for_order = [](const std::string& note) { return note.contains("Set [file] order"); };
-      if (summary && std::ranges::any_of(summary->notes, asks_for_order) && !std::exchange(history.states_order, true))
+      if (summary && std::ranges::any_of(summary->notes_and_doubts(), asks_for_order) &&
+          !std::exchange(history.states_order, true))
         summary = reconcile(history, run, texts, ledger);
-      const Verdict found = summary && summary->is_clean() ? Verdict::clean : Verdict::not_clean;
+      const Verdict found = summary && summary->verdict().has_passed() ? Verdict::clean : Verdict::not_clean;
       const Verdict expected = history.verdict(run);
-      transcript_ += summary ? fmt::format("=> {} {}\n", describe_outcome(*summary), fmt::join(summary->notes, "\n   "))
+      transcript_ += summary ? fmt::format("=> {} {}\n", describe_outcome(*summary),
+                                           fmt::join(summary->notes_and_doubts(), "\n   "))
                              : summary.error().text;
       seen_.insert({{change, expected}, {layout, expected}});
       // Correct files must not make a run fail either.
-      if ((expected != Verdict::either && found != expected) || (!summary && run < history.changed_run)) {
+      const bool may_fail =
+          run >= history.changed_run || history.change == Change::no_currency || history.change == Change::other_token;
+      if ((expected != Verdict::either && found != expected) || (!summary && !may_fail)) {
         std::string& shortest = failures_[fmt::format("{}, {}: wrongly {}", layout, change,
                                                       found == Verdict::clean ? "clean" : "not clean")];
         if (shortest.empty() || transcript_.size() < shortest.size()) shortest = transcript_;
@@ -362,7 +396,7 @@ class Histories : public testing::Test {
 
 TEST_F(Histories, AreCleanExactlyIfTheyAreCompleteAndTheMoneyAgrees) {
   const char* const count = std::getenv("HANSE_HISTORY_SEEDS");
-  for (std::uint64_t seed = 0; seed < (count == nullptr ? 1500 : std::stoull(count)); ++seed) check(seed);
+  for (std::uint64_t seed = 0; seed < (count == nullptr ? 2000 : std::stoull(count)); ++seed) check(seed);
   for (const auto& [kind, transcript] : failures_) ADD_FAILURE() << kind << "\n" << transcript;
   for (const std::string_view change : kChangeNames) {
     const bool is_harmless = change == "none" || change == "reorder";

@@ -43,14 +43,24 @@ struct BalanceQuery {
   std::string account;  // empty for the token's total supply
 };
 
+// What a token says about its amounts.
+struct TokenUnit {
+  std::optional<int> decimals;
+  std::string symbol;
+};
+
 class Ledger {
  public:
   virtual ~Ledger() = default;
 
   virtual LedgerDescription description() const = 0;
   virtual std::vector<exporter::TablePtr> tables() const = 0;
+  // Call this first, unless the run ends at a given block. Returns a doubt if the ledger may lack blocks from before
+  // `end_ms`, or without it from before the ledger was opened, and otherwise an empty string. It may wait a few
+  // seconds.
+  virtual Result<std::string> confirm_head(const exporter::Table& table, std::optional<std::int64_t> end_ms) = 0;
   // Returns exactly the blocks of the period; without bounds, all blocks for which the table is complete. A period may
-  // end after the chain's newest block. Fails if the chain has, or may have, blocks in the period that the table lacks.
+  // end after the chain's newest block. Fails if the source has blocks in the period that the table lacks.
   virtual Result<BlockRange> find_blocks(const exporter::TablePtr& table, const Period& period) = 0;
   // A table with a transaction_time is not ordered by time. For such a table, find_blocks() returns all blocks, and
   // scan() yields only the rows in the period of the latest find_blocks() call.
@@ -59,10 +69,10 @@ class Ledger {
   // lies within one that find_blocks() returned. A mirror yields its current rows, or fails with not_supported.
   // For a contract's table, it also passes that table's rows in undecoded_logs or undecoded_calls.
   virtual Result<void> scan(const exporter::TablePtr& table, BlockRange blocks, const exporter::RowVisitor& visit) = 0;
-  // Call this after the scans. `has_end` is false if the run claims to reach the chain's newest block.
-  virtual Caveats caveats(const exporter::Table& /*table*/, bool /*has_end*/) const { return {}; }
-  // Returns the decimals of a token that has a transfer in `block`, or nothing if they are unknown.
-  virtual Result<std::optional<int>> token_decimals(const std::string& address, std::int64_t block) = 0;
+  // Call this after the scans.
+  virtual Caveats caveats(const exporter::Table& /*table*/) const { return {}; }
+  // Describes a token that has a transfer in `block`. What is unknown stays empty.
+  virtual Result<TokenUnit> token_unit(const std::string& address, std::int64_t block) = 0;
   // Returns the timestamp of a group's block.
   virtual Result<std::int64_t> block_time(std::int64_t block) = 0;
   // Returns the balance after `block`, as a decimal integer of the smallest unit. It is zero before the token exists.

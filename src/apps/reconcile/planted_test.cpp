@@ -35,10 +35,10 @@ TEST_F(Soundness, MixedTokensAreADoubtUnlessTheRulesChooseThem) {
   ledger.payments = {{.reference = "A", .cents = "100", .token = first},
                      {.reference = "B", .cents = "100", .token = second}};
   EXPECT_EQ(run(csv), "matched 2:2");
-  EXPECT_FALSE(summary.is_clean());
+  EXPECT_FALSE(summary.verdict().has_passed());
   EXPECT_FALSE(to_text(summary).contains("No differences"));
   EXPECT_EQ(run(csv, fmt::format("[chain.only]\ntoken_address={},{}", first, second)), "matched 2:2");
-  EXPECT_TRUE(summary.is_clean());
+  EXPECT_TRUE(summary.verdict().has_passed());
   EXPECT_EQ(run("Ref,Amount\nA,1\n", "[chain.only]\ntoken_address=" + first), "matched 1:1, excluded 0:1");
   EXPECT_EQ(summary.total()[kChain].sum.to_text(), "1") << "the other token has another unit";
 }
@@ -50,7 +50,7 @@ TEST_F(Soundness, AReversalIsNotASecondDebit) {
   EXPECT_EQ(run(csv, rules + "debit_sign=positive"), "matched 2:2");
   EXPECT_EQ(run("Ref,Type,Amount\nA,D,-50.00\nA,C,50.00\n", rules), "matched 2:2");
   EXPECT_EQ(run("Ref,Amount\nA,-50.00\nA,-50.00\n", "[amount]\nchain_negative_if=reference = A"), "matched 2:2");
-  EXPECT_FALSE(summary.is_clean());
+  EXPECT_FALSE(summary.verdict().has_passed());
 }
 
 TEST_F(Soundness, FiltersIgnoreTheCaseOfAllLetters) {
@@ -60,15 +60,12 @@ TEST_F(Soundness, FiltersIgnoreTheCaseOfAllLetters) {
             "matched 3:3");
 }
 
-TEST_F(Soundness, AFilterValueThatNoRowHasIsNamed) {
+TEST_F(Soundness, AGarbledFilterValueIsADoubt) {
   ledger.payments = {{"A", "100"}};
-  EXPECT_EQ(run("Ref,Amount,State\nA,1,ok\nB,2,settled\n", "[file.only]\nState=ok,setled"),
-            "matched 1:1, excluded 1:0");
-  EXPECT_TRUE(has_note("\"setled\""));
   const std::string polish = "Ref,Amount,State\nA,1,ok\nB,2,P\xB3 atno\x9C\n",
                     rules = "[file.only]\nState=ok,Pł atnoś\n";
   EXPECT_EQ(run(polish, rules), "matched 1:1, excluded 1:0");
-  EXPECT_FALSE(summary.is_clean());
+  EXPECT_FALSE(summary.verdict().has_passed());
   EXPECT_EQ(run(polish, rules + "[file]\nencoding=cp1250"), "only_in_file 1:0, matched 1:1");
   expect_text(run(polish, "[file.only]\nState=\xBD\xBB\xD2\xD7"), "UTF-8");
 }
@@ -76,6 +73,7 @@ TEST_F(Soundness, AFilterValueThatNoRowHasIsNamed) {
 TEST_F(Soundness, TotalsAreCheckedInEachColumn) {
   ledger.payments = {{"A", "100"}, {"B", "-30"}};
   columns = "[field.ref]\nfile=Ref\nchain=reference\n[amount]\ncredit=In\ndebit=Out\nchain=cents\n";
+  match += "[file]\ntotal_labels=Total\n";
   const std::string rows = "Ref,In,Out\nA,100,\nB,,30\n";
   EXPECT_EQ(run(rows + "Total credits,100,\nTotal debits,,30\n"), "matched 2:2, not_data 2:0");
   EXPECT_EQ(run(rows + "Total,100,30\nTotal,70,\n"), "matched 2:2, not_data 2:0");
@@ -124,9 +122,11 @@ struct Style {
   }
 
   std::string rules() const {
-    return fmt::format("[field.ref]\nfile=Ref\nchain=reference\n[amount]\nchain=cents\ndecimals=2\n{}\n{}\n",
-                       signs == Signs::two_columns ? "credit=Amount\ndebit=Out" : "file=Amount",
-                       signs == Signs::type_column ? "file_negative_if=Type = D" : "");
+    return fmt::format(
+        "[field.ref]\nfile=Ref\nchain=reference\n[amount]\nchain=cents\ndecimals=2\n{}\n{}\n[file]\nignore=^(Statement|"
+        "Page) \n",
+        signs == Signs::two_columns ? "credit=Amount\ndebit=Out" : "file=Amount",
+        signs == Signs::type_column ? "file_negative_if=Type = D" : "");
   }
 
   char separator;
@@ -204,7 +204,7 @@ void Soundness::check_planted_table(Prng& random) {
   TextRow lines;
   for (const TestEntry& entry : draw_entries(random, ledger.payments))
     lines.push_back(style.payment(entry.reference, entry.cents));
-  const auto is_clean = [&] { return run(style.file(lines)).contains("matched ") && summary.is_clean(); };
+  const auto is_clean = [&] { return run(style.file(lines)).contains("matched ") && summary.verdict().has_passed(); };
   ASSERT_TRUE(is_clean()) << run(style.file(lines)) << "\n" << style.file(lines);
   plant(random, style, lines, ledger.payments);
   ASSERT_FALSE(is_clean()) << style.file(lines);
@@ -260,9 +260,9 @@ void Soundness::check_planted_statement(Prng& random) {
   columns = fmt::format("{}currency=EUR\n{}", kStatementRules,
                         tabular::is_statement(format) ? "" : TestStatement::kFixedWidthRules);
   const auto is_clean = [&](const std::string& text) {
-    summary.doubt_count = 1;  // An error leaves the summary unchanged.
+    summary.doubts.fail();  // An error leaves the summary unchanged.
     run(text);
-    return summary.is_clean();
+    return summary.verdict().has_passed();
   };
   std::string text = statement.write(format);
   ASSERT_TRUE(is_clean(text)) << run(text) << "\n" << text;

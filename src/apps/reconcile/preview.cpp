@@ -105,7 +105,6 @@ Result<Preview> preview_file(const std::string& path, const FileOptions& options
       TextRow& cells = preview.rows.emplace_back();
       for (const tabular::Cell& cell : row->cells) cells.push_back(excerpt(cell.text, 200));
     }
-    if (find_total_label(*row, options) != TotalLabel::none) continue;
     for (std::size_t i = 0; i < row->cells.size(); ++i)
       profiles[i].add(row->cells[i], row->number, tabular::is_workbook(preview.info.format));
   }

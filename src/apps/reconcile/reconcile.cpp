@@ -41,9 +41,30 @@ Result<exporter::TablePtr> find_table(const Ledger& ledger, const std::string& n
               fmt::join(names, ", "));
 }
 
+// Returns true if no row can match without its currency, such as through a table of tokens.
+bool compares_currencies(const Rules& rules) {
+  const auto is_currency = [&](std::size_t field) {
+    const std::string column = column_key(rules.fields[field].file_column);
+    if (rules.amount.currency_column.empty()) return std::ranges::contains(kCurrencyColumns, column);
+    return column == column_key(rules.amount.currency_column);
+  };
+  return std::ranges::all_of(rules.matches, [&](const MatchRule& rule) {
+    return std::ranges::any_of(rule.keys, is_currency) || std::ranges::any_of(rule.compared, is_currency);
+  });
+}
+
+// Stablecoins add a letter to their currency's code, as in USDC and eEUR.
+bool contradicts(std::string_view symbol, const std::string& currency) {
+  const auto is_other = [&](std::string_view word) {
+    return !may_be_same_currency(currencies_in_word(word), currency);
+  };
+  if (symbol.contains(currency)) return false;
+  return is_other(symbol) || (symbol.size() == 4 && (is_other(symbol.substr(1)) || is_other(symbol.substr(0, 3))));
+}
+
 class Reconciliation {
  public:
-  Reconciliation(const Rules& rules, Ledger& ledger, const Request& request, const FileSources& sources)
+  Reconciliation(Rules& rules, Ledger& ledger, const Request& request, const FileSources& sources)
       : rules_(rules),
         ledger_(ledger),
         request_(request),
@@ -58,9 +79,10 @@ class Reconciliation {
     TRY(create_reports());
     const exporter::TablePtr table = TRY(find_table(ledger_, rules_.table));
     if (!rules_.state_path.empty()) TRY(open_state());
+    const std::string head_doubt = request_.to_block ? "" : TRY(ledger_.confirm_head(*table, period_.to_ms));
     summary_.blocks = TRY(state_ ? state_->find_blocks(ledger_, table) : find_blocks(table));
     TRY(read_sides(table));
-    summary_.add(ledger_.caveats(*table, period_.to_ms || request_.to_block));
+    summary_.add(ledger_.caveats(*table));
     if (outside_period_count_ > 0 && dated_row_count_ == 0)
       return fail(Code::bad_request,
                   "nothing to compare: the file's rows are all dated outside the period; check --from and --to");
@@ -69,9 +91,12 @@ class Reconciliation {
       summary_.add(state_->caveats());
     }
     TRY(accepted_.finish([&](Record record) { add_to_matching(record); }));
+    check_ledger_currency();
     TRY(match_records(rules_, std::exchange(records_, Spool(0)), results_));
     TRY(complete_summary());
     const std::string lasting_doubt = TRY(prove_balances());
+    // This doubt does not last, because the next run reads the missing blocks.
+    if (!head_doubt.empty()) summary_.doubts.omit(head_doubt);
     if (!request_.proof_directory.empty()) TRY(write_proofs());
     if (!reports_.empty()) TRY(write_reports());
     if (state_ && !request_.is_dry_run) TRY(state_->commit(results_, history_, lasting_doubt, summary_.file_name));
@@ -154,6 +179,7 @@ class Reconciliation {
     };
     if (const BlockRange blocks = summary_.blocks; blocks.first <= blocks.last)
       TRY(state_ ? state_->scan(ledger_, table, blocks, visit_rows) : ledger_.scan(table, blocks, visit_rows));
+    if (!rules_.amount.chain_column.empty()) TRY(check_tokens(chain));
     const auto visit_other = [&](RowClass row_class, Record record, std::string_view detail) {
       ++summary_.read[kFile].rows;
       results_.add(row_class, record, detail);
@@ -175,29 +201,50 @@ class Reconciliation {
     summary_.add(chain.caveats());
     summary_.add(history_.caveats);
     summary_.add(check_coverage(history_, rules_, period_, dated_row_count_ > 0));
+    summary_.is_currency_checked = !rules_.amount.chain_column.empty() && !files.has_unstated_currency();
     if (rules_.amount.chain_column.empty())
       summary_.notes.emplace_back("The rules have no [amount], so amounts are not compared.");
-    else if (rules_.amount.checks_decimals) TRY(check_decimals(chain));
     return {};
   }
 
-  // With the wrong decimals, amounts match that differ by a power of ten.
-  Result<void> check_decimals(const ChainRecordReader& chain) {
+  // Compares each token's decimals and symbol with the rules. If the rules set no currency, a symbol that is a
+  // currency's code takes its place.
+  Result<void> check_tokens(const ChainRecordReader& chain) {
+    AmountRule& rule = rules_.amount;
     std::size_t unknown_count = 0;
+    std::set<std::string> symbols;
     for (const auto& [token, block] : chain.tokens()) {
-      const std::optional<int> decimals = TRY(ledger_.token_decimals(token, block));
+      const auto [decimals, symbol] = TRY(ledger_.token_unit(token, block));
+      if (contradicts(symbol, rule.currency))
+        return fail(Code::bad_config,
+                    "the token {} has the symbol {}, but [amount] currency is {}; correct the currency, "
+                    "or select another token in [chain.only]",
+                    token, printable(symbol), rule.currency);
+      symbols.insert(symbol);
+      if (!rule.checks_decimals) continue;
       if (!decimals) ++unknown_count;
-      if (!decimals || decimals == rules_.amount.number.decimals) continue;
-      summary_.add(
-          {.doubts = {fmt::format("the token {} has {} decimals, but [amount] decimals is {}. Correct it, or set "
-                                  "check_decimals = false if the file does not count whole tokens.",
-                                  token, *decimals, rules_.amount.number.decimals)}});
-      return {};
+      else if (decimals != rule.number.decimals)
+        summary_.doubts.omit(
+            fmt::format("the token {} has {} decimals, but [amount] decimals is {}. Correct it, or set "
+                        "check_decimals = false if the file does not count whole tokens.",
+                        token, *decimals, rule.number.decimals));
     }
+    if (rule.currency.empty() && symbols.size() == 1 && currencies_in_word(*symbols.begin()) == *symbols.begin())
+      rule.currency = *symbols.begin();
     if (unknown_count > 0)
       summary_.notes.push_back(
           fmt::format("Tokens whose decimals are unknown, and so not checked: {}.", unknown_count));
     return {};
+  }
+
+  void check_ledger_currency() {
+    const bool compares_amounts = !rules_.amount.chain_column.empty() && (rules_.balance || records_.size_bytes() > 0);
+    if (!compares_amounts || !rules_.amount.currency.empty() || (compares_currencies(rules_) && !rules_.balance))
+      return;
+    summary_.is_currency_checked = false;
+    summary_.doubts.omit(
+        "the currency of the ledger's amounts is unknown. Set [amount] currency to its code, or to none if the amounts "
+        "are not money.");
   }
 
   void add_record(Record record, std::string_view exclusion) {
@@ -218,10 +265,10 @@ class Reconciliation {
     BalanceProof proof{rules_, history_, results_, summary_};
     if (rules_.balance) TRY(proof.read_chain_balances(ledger_));
     proof.complete_bridge();
-    std::string lasting_doubt = summary_.first_doubt;
+    std::string lasting_doubt = summary_.doubts.has_passed() ? "" : summary_.doubts.unchecked().front();
     if (results_.total_of(RowClass::wrong_total)[kFile].rows > 0) lasting_doubt = "a total or a balance was wrong.";
     if (rules_.balance) proof.compare_balances(period_, state_ ? state_->accepted() : Amount());
-    if (state_ && !state_->carried_doubt().empty()) summary_.add({.doubts = {state_->carried_doubt()}});
+    if (state_ && !state_->carried_doubt().empty()) summary_.doubts.omit(state_->carried_doubt());
     return lasting_doubt;
   }
 
@@ -292,7 +339,7 @@ class Reconciliation {
     return {};
   }
 
-  const Rules& rules_;
+  Rules& rules_;  // check_tokens() may add the currency.
   Ledger& ledger_;
   const Request& request_;
   const FileSources& sources_;

@@ -13,7 +13,7 @@ TEST_F(Reconcile, GivesEveryRowOneClass) {
   ledger.payments = {{"A", "100"}, {"B", "200"}, {"C", "300"}, {"D", "400"}, {"E", "1"}, {"E", "2"}};
   EXPECT_EQ(
       run("Statement\n\nRef,Amount\nA,1\nA,1.00\nB,2.01\nC,3.02\nE,9\nX,5\nY,n/a\nZ,1,000\nTotal,21.03\nPage 1 of 1\n",
-          "amount_tolerance=0.01"),
+          "amount_tolerance=0.01\n[file]\ntotal_labels=Total\nfooter_rows=1"),
       "different 1:1, only_in_file 1:0, only_on_chain 0:1, duplicate 1:0, ambiguous 1:2, unreadable 2:0, "
       "within_tolerance 1:1, matched 1:1, not_data 3:0");
   EXPECT_EQ(summary.total()[kFile].sum.to_text(), "21.03");
@@ -23,13 +23,24 @@ TEST_F(Reconcile, GivesEveryRowOneClass) {
 
 TEST_F(Reconcile, ChecksTotalsAndSubtotals) {
   ledger.payments = {{"A", "100"}, {"B", "200"}};
-  EXPECT_EQ(run("Ref,Amount\nA,1\n小计,1\nRef,Amount\nB,2\n小计,2\n合计：,3\n"), "matched 2:2, not_data 4:0");
-  EXPECT_EQ(run("Ref,Amount\nA,1\nB,2\n,3\n"), "matched 2:2, not_data 1:0");
-  EXPECT_EQ(run("Ref,Amount\nA,1\nB,2\n,4\n"), "only_in_file 1:0, matched 2:2");
-  EXPECT_EQ(run("Ref,Amount\nA,1\nB,2\nTotal,3.01\n"), "wrong_total 1:0, matched 2:2");
-  EXPECT_EQ(run("Ref,Amount\nA,1\nB,2\nTotal,#REF!\n"), "wrong_total 1:0, matched 2:2");
-  EXPECT_EQ(run("Payee,Ref,Amount\nTotal,A,1\nTotal SA,B,2\n"), "matched 2:2");
+  const std::string rules = "[file]\ntotal_labels=Total,小计,合计,\"\"";
+  EXPECT_EQ(run("Ref,Amount\nA,1\n小计,1\nRef,Amount\nB,2\n小计,2\n合计：,3\n", rules), "matched 2:2, not_data 4:0");
+  EXPECT_EQ(run("Ref,Amount\nA,1\nB,2\n,3\n", rules), "matched 2:2, not_data 1:0");
+  for (const std::string total : {",4", "Total,3.01", "Total,#REF!"})
+    EXPECT_EQ(run("Ref,Amount\nA,1\nB,2\n" + total, rules), "wrong_total 1:0, matched 2:2") << total;
+  EXPECT_EQ(run("Payee,Ref,Amount\nTotal,A,1\nTotal SA,B,2\n", rules), "matched 2:2");
   EXPECT_EQ(run("Ref,Amount\nA,1\nB,2\nBalance,1.234\n", "[file]\nfooter_rows=1"), "matched 2:2, not_data 1:0");
+}
+
+TEST_F(Reconcile, SetsNoRowBelowTheHeaderAsideWithoutARule) {
+  ledger.payments = {{"A", "100"}, {"B", "200"}};
+  const std::string csv = "Ref,Amount\nA,1\nB,2\n";
+  for (const char* total : {"Total,3", ",3"}) {
+    EXPECT_EQ(run(csv + total), "only_in_file 1:0, matched 2:2");
+    EXPECT_TRUE(has_note("total_labels"));
+  }
+  EXPECT_EQ(run(csv + "Invoice C"), "unreadable 1:0, matched 2:2");
+  EXPECT_EQ(run(csv + "End of list", "[file]\nignore=^end"), "matched 2:2, not_data 1:0");
 }
 
 TEST_F(Reconcile, DoubtsARowThatStrayQuotesHaveSwallowed) {
@@ -40,23 +51,24 @@ TEST_F(Reconcile, DoubtsARowThatStrayQuotesHaveSwallowed) {
     EXPECT_TRUE(has_note("In doubt: a quoted cell in row 2 ")) << csv;
   }
   EXPECT_EQ(run("Ref,Text,Amount\nA,\"Acme, Main St\n8000, Zurich\",1.00\n"), "matched 1:1");
-  EXPECT_TRUE(summary.is_clean());
+  EXPECT_TRUE(summary.verdict().has_passed());
 }
 
 TEST_F(Reconcile, DoubtsANumberAboveTheHeader) {
   ledger.payments = {{"A", "100"}};
   const std::string table = "\nRef,Day,Amount\nA,2026-01-01,1\n";
   for (const std::string rules : {"", "[time]\nfile=Day\n"}) {
-    for (const char* row : {"B,2026-01-02,2", "B,,2.50", "Account fee,,2.50", "Account fee,,50", "B,,2", ",,2",
-                            "02.01.2026,Rent,Acme,2.50", "Total,,1.00", "Rent of 2.50 paid", "B;2;x"}) {
+    for (const char* row :
+         {"B,2026-01-02,2", "B,,2.50", "Account fee,,2.50", "Account fee,,50", "B,,2", ",,2",
+          "02.01.2026,Rent,Acme,2.50", "Total,,1.00", "Rent of 2.50 paid", "Rent of 50 paid", "B;2;x"}) {
       EXPECT_EQ(run(row + table, rules), "matched 1:1, not_data 1:0");
       EXPECT_TRUE(has_note("In doubt: row 1 ")) << row;
       run(row + table, rules + "[file]\nheader_row=2");
-      EXPECT_TRUE(summary.is_clean()) << row;
+      EXPECT_TRUE(summary.verdict().has_passed()) << row;
     }
-    for (const char* title : {"Acme Bank", "Statement 7 of January 2026", "Period,01.01.2026,2026-01-31"}) {
+    for (const char* title : {"Acme Bank", "Customer,Acme"}) {
       expect_text(run(title + table, rules), "matched 1:1");
-      EXPECT_TRUE(summary.is_clean()) << title;
+      EXPECT_TRUE(summary.verdict().has_passed()) << title;
     }
   }
   columns = "[field.ref]\nfile=$1\nchain=reference\n[amount]\nfile=$2\nchain=cents\ndecimals=2\n";
@@ -69,24 +81,58 @@ TEST_F(Reconcile, DoubtsAPaymentInTheFooter) {
   const std::string csv = "Ref,Day,Amount\nA,2026-01-01,1\nEND,2026-01-02,2\n";
   const std::string rules = "[time]\nfile=Day\n[file]\nfooter_rows=1\n";
   EXPECT_EQ(run(csv, rules), "matched 1:1, not_data 1:0");
-  EXPECT_FALSE(summary.is_clean());
+  EXPECT_FALSE(summary.verdict().has_passed());
   run(csv, rules + "ignore=^end");
-  EXPECT_TRUE(summary.is_clean());
+  EXPECT_TRUE(summary.verdict().has_passed());
 }
 
-TEST_F(Reconcile, DoubtsAnExclusionByACellThatWasNotRead) {
+TEST_F(Reconcile, DoubtsAnExclusionByAValueThatTheRulesDoNotList) {
   ledger.payments = {{"A", "100"}};
-  for (const auto& [rows, is_clean] : std::initializer_list<std::pair<std::string, bool>>{{"B,2,#N/A\n", false},
-                                                                                          {"B,2", false},
-                                                                                          {"B,2,\n", false},
-                                                                                          {"B,2,=D1\n", false},
-                                                                                          {"B,2,000,\n", false},
-                                                                                          {"B,2,void\n", true}}) {
-    expect_text(run("Ref,Amount,State\nA,1,ok\n" + rows, "[file.only]\nState=ok"), "matched 1:1, excluded");
-    EXPECT_EQ(summary.is_clean(), is_clean) << rows;
+  const auto is_clean = [&](const std::string& row, const std::string& rules) {
+    expect_text(run("Ref,Amount,State\nA,1,ok\n" + row, rules), "matched 1:1, excluded");
+    return summary.verdict().has_passed();
+  };
+  for (const std::string only : {"[file.only]\nState=ok\n", "[file.only]\nState~=^ok\n"}) {
+    for (const char* row : {"B,2,#N/A\n", "B,2", "B,2,\n", "B,2,=D1\n", "B,2,000,\n", "B,2,void\n"}) {
+      EXPECT_FALSE(is_clean(row, only)) << row;
+      EXPECT_EQ(is_clean(row, only + "[file.except]\nState=void"), row == std::string("B,2,void\n")) << row;
+      EXPECT_EQ(is_clean(row, only + "[file.others]\nState~=^[a-z]+$"), row == std::string("B,2,void\n")) << row;
+      EXPECT_FALSE(is_clean(row, only + "[file.others]\nRef~=.")) << row;
+    }
+    EXPECT_TRUE(is_clean("B,2,\n", only + "[file.except]\nState=\"\""));
   }
-  run("Ref,Amount,State\nA,1,ok\nB,2,\n", "[file.only]\nState=ok\n[file.except]\nState=\"\"");
-  EXPECT_TRUE(summary.is_clean());
+  EXPECT_FALSE(is_clean("B,2,void\nC,3,late\n", "[file.only]\nState=ok"));
+  EXPECT_TRUE(has_note(R"(add State = "late", "void" to [file.except])"));
+}
+
+TEST_F(Reconcile, ComparesEveryColumnThatTheRulesName) {
+  ledger.payments = {{.reference = "A", .cents = "100", .to = "0x0b"}};
+  const std::string csv = "Ref,Amount,Day,To\nA,1,2025-06-30,0x0c\n";
+  EXPECT_EQ(run(csv), "matched 1:1");
+  EXPECT_EQ(run(csv, "[time]\nfile=Day"), "different 1:1");
+  EXPECT_EQ(run(csv, "time_tolerance=any\n[time]\nfile=Day"), "matched 1:1");
+  EXPECT_EQ(run(csv, "[field.to]\nfile=To\nchain=to_address"), "different 1:1");
+  EXPECT_EQ(run(csv, "[field.to]\nfile=To\n[field.payee]\nchain=to_address"), "matched 1:1");
+}
+
+TEST_F(Reconcile, GivesOneVerdictInEveryForm) {
+  ledger.payments = {{"A", "100"}};
+  request.reports = {path("r.json"), path("r.html")};
+  const auto expect_verdict = [&](const std::string& row, const std::string& name) {
+    run("Ref,Amount\n" + row);
+    EXPECT_EQ(summary.verdict().name(), name);
+    expect_text(read("r.json"), R"("verdict":")" + name);
+    expect_text(read("r.html"), R"(class="outcome )" + name);
+  };
+  expect_verdict("A,1", "passed");
+  ledger.head_doubt = "the node may lack blocks.";
+  expect_verdict("A,1", "incomplete");
+  expect_verdict("A,2", "failed");
+  request.to = "2026-01-01";
+  expect_verdict("A,1", "incomplete");
+  request.to.clear();
+  request.to_block = 0;
+  expect_verdict("A,1", "passed");
 }
 
 TEST_F(Reconcile, DoubtsDecimalsThatTheTokenDoesNotHave) {
@@ -98,10 +144,10 @@ TEST_F(Reconcile, DoubtsDecimalsThatTheTokenDoesNotHave) {
   EXPECT_TRUE(has_note("In doubt: the token 0x01 has 6 decimals"));
   expect_text(read("r.csv"), describe_outcome(summary));
   run(csv, "[amount]\ncheck_decimals=false");
-  EXPECT_TRUE(summary.is_clean());
+  EXPECT_TRUE(summary.verdict().has_passed());
   ledger.decimals = 2;
   run(csv);
-  EXPECT_TRUE(summary.is_clean());
+  EXPECT_TRUE(summary.verdict().has_passed());
 }
 
 TEST_F(Reconcile, GivesAnUndatedRowTheSameIdInEveryPeriod) {
@@ -118,7 +164,7 @@ TEST_F(Reconcile, DecidesFormatsFromTheWholeColumn) {
   expect_text(run("Ref;Amount\nA;1.5\nB;2,5\n"), "set [amount] decimal_separator = point or comma");
   EXPECT_EQ(run("Ref;Amount\nA;1.234\n", "[amount]\ndecimal_separator=comma"), "only_on_chain 0:1, matched 1:1");
   expect_text(run("Ref,Amount,Day\nA,1,03/04/2026\n", "[time]\nfile=Day"), "set [time] date_format = dmy or mdy");
-  EXPECT_EQ(run("Ref,Amount,Day\nA,1,03/04/2026\nB,2.5,03/14/2026\n", "[time]\nfile=Day"),
+  EXPECT_EQ(run("Ref,Amount,Day\nA,1,03/04/2026\nB,2.5,03/14/2026\n", "time_tolerance=any\n[time]\nfile=Day"),
             "different 1:1, matched 1:1");
   EXPECT_EQ(first_difference("file_time"), "2026-03-04");
 }
@@ -155,6 +201,7 @@ TEST_F(Reconcile, SumsGroups) {
 
 TEST_F(Reconcile, DoesNotChooseBetweenDifferentCandidates) {
   ledger.payments = {{"A", "100", "2026-01-01T10:00Z"}, {"B", "100", "2026-01-01T15:00Z"}};
+  columns = "[field.ref]\nchain=reference\n[amount]\nfile=Amount\nchain=cents\ndecimals=2\n";
   match = "[time]\nfile=At\n[match.loose]\nkeys=amount,date\n";
   const std::string csv = "Ref,Amount,At\nX,1,2026-01-01 15:03\n";
   EXPECT_EQ(run(csv), "ambiguous 1:2");

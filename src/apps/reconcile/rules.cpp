@@ -71,12 +71,12 @@ FileOptions read_file_options(const ConfigSection& section) {
     if (const auto set = set_file_option(options, key, value); !set) section.reject(key, printable(set.error().text));
   }
   options.footer_rows = section.number("footer_rows", 0, 0, 1000);
-  const auto folded_list = [&](std::string_view key) {
-    std::vector<std::string> labels = section.list(key, ListItems::names);
+  const auto folded_list = [&](std::string_view key, ListItems items = ListItems::names) {
+    std::vector<std::string> labels = section.list(key, items);
     for (std::string& label : labels) label = fold_text(label);
     return labels;
   };
-  options.total_labels = folded_list("total_labels");
+  options.total_labels = folded_list("total_labels", ListItems::values);
   options.opening_labels = folded_list("opening_labels");
   options.closing_labels = folded_list("closing_labels");
   if (options.opening_labels.empty() != options.closing_labels.empty())
@@ -132,6 +132,14 @@ Field read_field(const ConfigSection& section, const std::string& name) {
   return field;
 }
 
+std::string read_currency(const ConfigSection& section, std::string_view key) {
+  std::string currency = currencies_in_cell(section.text(key));
+  if (currency == currencies_in_cell("RMB")) return "CNY";
+  if (currency.contains(' ') || !std::ranges::all_of(currency, is_letter))
+    section.reject(key, "expected one code, such as EUR");
+  return currency;
+}
+
 AmountRule read_amount_rule(const ConfigSection& section) {
   static constexpr std::string_view kSigns[] = {"keep", "reverse", "ignore"};
   static constexpr std::string_view kDebitSigns[] = {"positive", "negative"};
@@ -157,10 +165,9 @@ AmountRule read_amount_rule(const ConfigSection& section) {
   rule.currency_column = section.text("file_currency");
   rule.detects_currency_column = rule.currency_column.empty();
   if (rule.currency_column == "none") rule.currency_column.clear();
-  rule.currency = currencies_in_cell(section.text("currency"));
-  if (rule.currency == currencies_in_cell("RMB")) rule.currency = "CNY";
-  if (rule.currency.contains(' ') || !std::ranges::all_of(rule.currency, is_letter))
-    section.reject("currency", "expected one code, such as EUR");
+  rule.currency = read_currency(section, "currency");
+  rule.file_default_currency = read_currency(section, "file_default_currency");
+  if (rule.currency == "NONE") rule.file_default_currency = rule.currency;
   return rule;
 }
 
@@ -229,8 +236,11 @@ Condition read_condition(const ConfigSection& section, Condition::Effect effect,
 std::vector<Condition> read_conditions(const ConfigSection& amount, const std::string& side,
                                        const AmountRule* chain_amount) {
   std::vector<Condition> conditions;
-  for (const auto effect : {Condition::Effect::require, Condition::Effect::exclude}) {
-    const ConfigSection section = amount.sibling(side + (effect == Condition::Effect::require ? ".only" : ".except"));
+  using enum Condition::Effect;
+  // apply_filters() needs the list of other values before the conditions that it explains.
+  for (const auto& [effect, suffix] : {std::pair(list_others, ".others"), {require, ".only"}, {exclude, ".except"}}) {
+    if (effect == list_others && chain_amount != nullptr) continue;
+    const ConfigSection section = amount.sibling(side + suffix);
     const auto keys = section.keys();
     if (keys.size() > kConditionCountMax) {
       section.reject(keys.back(), fmt::format("exceeds the limit of {} conditions", kConditionCountMax));
@@ -247,8 +257,8 @@ std::vector<Condition> read_conditions(const ConfigSection& amount, const std::s
     else if (!values) amount.reject(key, values.error().text);
     else conditions.push_back(make_condition(effect, parts[0], *values));
   };
-  read_mark(side + "_negative_if", Condition::Effect::make_negative);
-  if (chain_amount == nullptr) read_mark("unbooked_if", Condition::Effect::mark_unbooked);
+  read_mark(side + "_negative_if", make_negative);
+  if (chain_amount == nullptr) read_mark("unbooked_if", mark_unbooked);
   for (const Condition& condition : conditions)
     if (condition.columns.size() > kConditionCountMax || std::ranges::count(condition.columns, "") > 0)
       amount.record(fail(Code::bad_config, "a condition on the {} needs 1 to {} column names, separated by |", side,
@@ -273,12 +283,13 @@ void read_tolerances(const ConfigSection& section, MatchRule& rule) {
     else rule.amount_tolerance = value.value_or(Amount());
   }
   const std::string time = section.text("time_tolerance");
-  if (std::string_view text = time; !text.empty()) {
+  if (std::string_view text = time; !text.empty() && text != "any") {
     const std::map<std::string_view, std::int64_t> units{
         {"s", kSecondMs}, {"m", kMinuteMs}, {"h", kHourMs}, {"d", kDayMs}};
     const auto count = parse_int<std::uint32_t>(consume_digits(text));
     const auto unit = units.find(trimmed(text));
-    if (!count || unit == units.end()) section.reject("time_tolerance", "expected a duration such as 0s, 5m, 2h or 3d");
+    if (!count || unit == units.end())
+      section.reject("time_tolerance", "expected a duration such as 0s, 5m, 2h or 3d, or the word any");
     else rule.time_tolerance_ms = *count * unit->second;
   }
 }
@@ -311,6 +322,8 @@ MatchRule read_match_rule(const ConfigSection& section, const std::string& name,
   rule.compared = find_fields(section, "compare", compared, rules);
   read_choice<MatchRule::Grouping>(section, "group", kGroupings, rule.grouping);
   read_choice<bool>(section, "ambiguous", kAmbiguous, rule.pairs_ambiguous_rows);
+  if (!rules.time.file_column.empty() && !rule.has_date_key && section.text("time_tolerance").empty())
+    rule.time_tolerance_ms = 0;
   read_tolerances(section, rule);
   const bool uses_amount = rule.has_amount_key || compares_amount || !section.text("amount_tolerance").empty();
   if (uses_amount && rules.amount.file_column.empty())
@@ -328,9 +341,14 @@ Result<void> read_fields_and_matches(ConfigFile& config, Rules& rules) {
   for (const std::string& name : match_names)
     rules.matches.push_back(read_match_rule({config, "match." + name, status}, name, rules));
   for (std::size_t i = 0; i < rules.fields.size(); ++i) {
-    rules.fields[i].checks_damage &= std::ranges::any_of(rules.matches, [&](const MatchRule& rule) {
-      return std::ranges::count(rule.keys, i) + std::ranges::count(rule.compared, i) > 0;
-    });
+    Field& field = rules.fields[i];
+    const bool is_paired = !field.file_column.empty() && !field.chain_column.empty();
+    field.checks_damage &= is_paired;
+    const auto uses_field = [&](const MatchRule& rule) {
+      return std::ranges::contains(rule.keys, i) || std::ranges::contains(rule.compared, i);
+    };
+    if (!is_paired || std::ranges::any_of(rules.matches, uses_field)) continue;
+    for (MatchRule& rule : rules.matches) rule.compared.push_back(i);
   }
   return status;
 }

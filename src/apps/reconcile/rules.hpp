@@ -48,7 +48,7 @@ Result<void> set_file_option(FileOptions& options, std::string_view key, const s
 
 // True for a row in which any of the columns passes the test.
 struct Condition {
-  enum class Effect : std::uint8_t { require, exclude, make_negative, mark_unbooked };
+  enum class Effect : std::uint8_t { require, exclude, make_negative, mark_unbooked, list_others };
   enum class Test : std::uint8_t { equals, at_least, at_most, matches };
 
   Effect effect = Effect::require;
@@ -73,7 +73,7 @@ struct Field {
   std::shared_ptr<const re2::RE2> file_pattern;  // shared by copies of the rules
   Normalization normalization;
   NumberOptions number;
-  bool checks_damage = true;  // False also for fields that no match rule uses.
+  bool checks_damage = true;  // False also for fields with only one column.
   std::string lookup_path;
 };
 
@@ -94,7 +94,8 @@ struct AmountRule {
   std::string balance_column;
   std::string currency_column;
   bool detects_currency_column = false;
-  std::string currency;  // a code, or empty
+  std::string currency;               // of the ledger's amounts: a code, or empty
+  std::string file_default_currency;  // of the file's rows that state none
 };
 
 struct TimeRule {

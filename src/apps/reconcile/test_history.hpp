@@ -18,7 +18,7 @@ constexpr std::array kLayoutNames{"camt", "mt940", "bai2", "ofx", "running_csv",
 
 struct Entry {
   enum class Undo : std::uint8_t { none, returned, reversed };
-  enum class Blank : std::uint8_t { none, type, amount };
+  enum class Blank : std::uint8_t { none, type, amount, known_type };
 
   std::string reference;
   std::int64_t cents = 0;
@@ -60,8 +60,15 @@ inline std::string decimal(std::int64_t cents) { return (cents < 0 ? "-" : "") +
 inline std::string amount_of(const Entry& entry, std::string text) {
   return entry.blank == Entry::Blank::amount ? "" : std::move(text);
 }
+// Returns a valid type of the same format and direction that no filter lists.
+inline std::string unknown_type(std::string_view payment) {
+  if (payment == "NTRF") return "NMSC";
+  if (payment == "195" || payment == "495") return payment == "195" ? "399" : "699";
+  return "OTHER";
+}
 inline std::string type_of(const Entry& entry, const char* payment, const char* fee, const char* returned = nullptr) {
   if (entry.blank == Entry::Blank::type) return "";
+  if (entry.blank == Entry::Blank::known_type) return unknown_type(payment);
   if (entry.undo == Entry::Undo::returned && returned != nullptr) return returned;
   return entry.is_fee ? fee : payment;
 }
@@ -168,7 +175,7 @@ inline std::string table(Layout layout, std::span<const Statement> statements, b
     if (layout != Layout::running_csv) add(iso_date(statement.day), "Closing", "", decimal(statement.closing));
   }
   if (layout == Layout::running_csv && is_newest_first) std::reverse(lines.begin() + 1, lines.end());
-  return fmt::to_string(fmt::join(lines, ""));
+  return fmt::format("Currency:EUR\n{}", fmt::join(lines, ""));
 }
 
 inline std::string write_file(Layout layout, std::span<const Statement> statements, bool is_newest_first) {

@@ -31,7 +31,9 @@ class TestLedger final : public Ledger {
   std::vector<TestPayment> payments;
   std::string genesis = "0x01";
   bool is_channel = false;
-  std::optional<int> decimals;  // of every token
+  std::optional<int> decimals;  // of every token, like the symbol
+  std::string symbol = "EUR";
+  std::string head_doubt;
   std::int64_t opening = 0;     // the balance before the first payment, in cents
 
   LedgerDescription description() const override { return {"test", genesis}; }
@@ -47,7 +49,8 @@ class TestLedger final : public Ledger {
     return {std::make_shared<exporter::Table>(table)};
   }
 
-  Result<std::optional<int>> token_decimals(const std::string&, std::int64_t) override { return decimals; }
+  Result<TokenUnit> token_unit(const std::string&, std::int64_t) override { return TokenUnit{decimals, symbol}; }
+  Result<std::string> confirm_head(const exporter::Table&, std::optional<std::int64_t>) override { return head_doubt; }
 
   Result<std::int64_t> block_time(std::int64_t block) override {
     return payments.at(static_cast<std::size_t>(block)).time_ms();
@@ -115,7 +118,7 @@ class ReconcileFixture : public ::testing::Test {
   std::string run(const std::string& csv, const std::string& more_rules = "") {
     request.file = path("file.csv");
     std::ofstream(request.file) << csv;
-    auto config = ConfigFile::parse(columns + match + more_rules, "rules.ini").value();
+    auto config = ConfigFile::parse(file_currency + columns + match + more_rules, "rules.ini").value();
     auto rules = read_rules(config, directory.path());
     if (!rules) return rules.error().text;
     if (const auto all_read = config.check_all_read(); !all_read) return all_read.error().text;
@@ -139,7 +142,8 @@ class ReconcileFixture : public ::testing::Test {
   }
 
   bool has_note(std::string_view part) const {
-    return std::ranges::any_of(summary.notes, [&](const std::string& note) { return note.contains(part); });
+    return std::ranges::any_of(summary.notes_and_doubts(),
+                               [&](const std::string& note) { return note.contains(part); });
   }
 
   std::string first_difference(std::string_view column) const {
@@ -151,6 +155,7 @@ class ReconcileFixture : public ::testing::Test {
 
   TemporaryFolder directory{"reconcile"};
   TestLedger ledger;
+  std::string file_currency = "[amount]\nfile_default_currency=EUR\n";
   std::string columns = "[field.ref]\nfile=Ref\nchain=reference\n[amount]\nfile=Amount\nchain=cents\ndecimals=2\n";
   std::string match = "[match.first]\nkeys=ref\n";
   std::size_t memory_bytes = std::size_t{1} << 20;

@@ -20,7 +20,7 @@
 namespace hanse::cli {
 namespace {
 
-constexpr ExitCode kHasDifferences{3};
+constexpr ExitCode kNotClean{3};
 
 struct ReconcileOptions {
   std::string rules_file;
@@ -76,7 +76,8 @@ Result<Answer> run_reconcile(const ReconcileOptions& options) {
   request.now_ms = std::chrono::system_clock::now().time_since_epoch() / std::chrono::milliseconds(1);
   if (!request.proof_directory.empty()) request.write_proof = TRY(make_proof_writer(ledger->description()));
   const auto summary = TRY(reconcile::run_reconciliation(rules, *ledger, request));
-  return Answer{to_text(summary), to_json(summary), summary.is_clean() ? kDone : kHasDifferences};
+  const Verdict verdict = summary.verdict();
+  return Answer{to_text(summary), to_json(summary), verdict.has_passed() ? kDone : kNotClean, verdict};
 }
 
 void add_period_options(Command& command, reconcile::Request& request) {
@@ -110,13 +111,13 @@ void add_business_file_options(Command& command, ReconcileOptions& options) {
 void add_reconcile(Commands& commands) {
   const auto options = std::make_shared<ReconcileOptions>();
   reconcile::Request& request = options->request;
-  Command& command =
-      commands.add(commands.root(), "reconcile",
-                   "compare a file of business records with the ledger; exit with status 3 if they differ",
-                   "hanse reconcile rules.ini january.csv --from 2026-01-01 --to 2026-01-31 --report january.html\n"
-                   "  hanse reconcile rules.ini statements/*.xml\n"
-                   "  hanse reconcile --preview january.csv",
-                   [=](Format) { return run_reconcile(*options); });
+  Command& command = commands.add(
+      commands.root(), "reconcile",
+      "compare a file of business records with the ledger; exit with status 3 if they differ or may differ",
+      "hanse reconcile rules.ini january.csv --from 2026-01-01 --to 2026-01-31 --report january.html\n"
+      "  hanse reconcile rules.ini statements/*.xml\n"
+      "  hanse reconcile --preview january.csv",
+      [=](Format) { return run_reconcile(*options); });
   Option* rules = command.add_option("RULES", options->rules_file, "rules file");
   Option* file = command.add_option(
       "FILE", options->files,

@@ -21,6 +21,7 @@ constexpr std::pair<std::string_view, std::string_view> kAllowedKeys[] = {
      "footer_rows total_labels ignore check_numbers check_returns separate_accounts"},
     {"file.only", "*"},
     {"file.except", "*"},
+    {"file.others", "*"},
     {"chain", "table"},
     {"chain.only", "*"},
     {"chain.except", "*"},
@@ -32,7 +33,7 @@ constexpr std::pair<std::string_view, std::string_view> kAllowedKeys[] = {
     {"field.", "file chain file_pattern lookup normalize decimals decimal_separator check_damage"},
     {"amount",
      "file chain credit debit debit_sign decimals check_decimals decimal_separator file_decimals overpunch currency "
-     "file_currency fee fee_sign balance sign file_negative_if chain_negative_if unbooked_if"},
+     "file_currency file_default_currency fee fee_sign balance sign file_negative_if chain_negative_if unbooked_if"},
     {"time", "file file_time chain date_format date_pattern outside_period"},
     {"match.", "keys compare group amount_tolerance time_tolerance ambiguous"},
     {"balance", "token account offset file_accounts check_dates"},
@@ -88,13 +89,13 @@ Result<void> check_rule_key(std::string_view section, std::string_view key) {
               printable(key), advice_for(key));
 }
 
-Result<CheckedRules> confine_rules(std::string_view saved, std::string_view own_source,
-                                   const std::set<std::string>& lookups) {
+Result<std::string> confine_rules(std::string_view saved, std::string_view own_source,
+                                  const std::set<std::string>& lookups) {
   if (saved.size() > kRulesBytesMax)
     return fail(Code::too_large, "the rules exceed {} KiB; use `hanse reconcile`", kRulesBytesMax >> 10);
-  CheckedRules rules{without_source_and_directories(TRY(decode_text(saved, kRulesName)))};
-  rules.text += fmt::format("\n{}", own_source);
-  auto file = TRY(ConfigFile::parse(rules.text, kRulesName));
+  std::string rules = without_source_and_directories(TRY(decode_text(saved, kRulesName)));
+  rules += fmt::format("\n{}", own_source);
+  auto file = TRY(ConfigFile::parse(rules, kRulesName));
   auto own = TRY(ConfigFile::parse(own_source, kRulesName));
   if (file.find("source", "url") != own.find("source", "url"))  // Zero bytes can make the text look like UTF-16.
     return fail(Code::bad_encoding, "the rules are not text; save them as UTF-8");
@@ -105,7 +106,6 @@ Result<CheckedRules> confine_rules(std::string_view saved, std::string_view own_
   for (const std::string& section : sections)
     for (const std::string& key : file.keys(section))
       if (file.find(section, key) != own.find(section, key)) TRY(check_entry(file, section, key, lookups));
-  rules.has_currency = !file.text_or("amount", "currency", "").empty();
   return rules;
 }
 

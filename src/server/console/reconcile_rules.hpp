@@ -13,17 +13,13 @@ namespace hanse::console {
 
 constexpr const char* kRulesName = "rules.ini";
 
-struct CheckedRules {
-  std::string text;  // Its lines have the numbers that they had in the user's file.
-  bool has_currency = false;
-};
-
 // Errors: bad_request, which says what to do instead.
 Result<void> check_rule_key(std::string_view section, std::string_view key);
 
 // Replaces the file's [source] with the section `own_source`, and drops the directory from each lookup table's path.
-// `lookups` has the names of the uploaded tables. Errors: bad_request, bad_config, bad_encoding, too_large.
-Result<CheckedRules> confine_rules(std::string_view saved, std::string_view own_source,
-                                   const std::set<std::string>& lookups);
+// The lines keep their numbers. `lookups` has the names of the uploaded tables. Errors: bad_request, bad_config,
+// bad_encoding, too_large.
+Result<std::string> confine_rules(std::string_view saved, std::string_view own_source,
+                                  const std::set<std::string>& lookups);
 
 }  // namespace hanse::console

@@ -9,18 +9,13 @@ namespace {
 
 const std::string kOwnSource = "[source]\nurl = http://127.0.0.1:1\n";
 
-Result<CheckedRules> confine(std::string_view text) { return confine_rules(text, kOwnSource, {"ibans.csv"}); }
+Result<std::string> confine(std::string_view text) { return confine_rules(text, kOwnSource, {"ibans.csv"}); }
 
 TEST(ReconcileRules, KeepTheirLineNumbersWithoutTheirSourceAndDirectories) {
   const auto rules =
       confine("\xef\xbb\xbf[ source ]\r\narchive = old\r\n[field.a]\r\nlookup = \"C:\\Books\\ibans.csv\"");
   ASSERT_TRUE(rules) << rules.error().text;
-  EXPECT_EQ(rules->text, "\n\n[field.a]\nlookup = ibans.csv\n\n" + kOwnSource);
-}
-
-TEST(ReconcileRules, SayWhetherTheySetACurrency) {
-  EXPECT_TRUE(confine("[amount]\ncurrency = EUR")->has_currency);
-  EXPECT_FALSE(confine("[amount]\ncurrency = \"\"\n[file.only]\ncurrency = EUR")->has_currency);
+  EXPECT_EQ(*rules, "\n\n[field.a]\nlookup = ibans.csv\n\n" + kOwnSource);
 }
 
 TEST(ReconcileRules, MayFilterOnAColumnOfAnyName) {

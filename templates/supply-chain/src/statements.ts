@@ -25,12 +25,12 @@ export class Statements {
   /** Returns the path of a day's statement. A day without bookings gets an empty statement. */
   ensureFile(day: string): string {
     const path = join(this.directory, `${day}.csv`);
-    if (!existsSync(path)) writeFileSync(path, 'Date,Description,Amount,Payer,Payee,Reference\n');
+    if (!existsSync(path)) writeFileSync(path, 'Date,Description,Amount,Currency,Payer,Payee,Reference\n');
     return path;
   }
 
   book(day: string, booking: Booking, reference?: Hex): void {
-    const cells = [day, booking.description, toEuros(booking.cents), booking.payer, booking.payee, reference];
+    const cells = [day, booking.description, toEuros(booking.cents), 'EUR', booking.payer, booking.payee, reference];
     appendFileSync(this.ensureFile(day), `${cells.join(',')}\n`);
   }
 }

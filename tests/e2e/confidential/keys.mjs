@@ -34,7 +34,7 @@ function reconcile(cash, ...keys) {
   writeFileSync(join(cash.home, 'rules.ini'), `[source]\nurl = ${url}\n${group ? `group = ${group}` : ''}\n[token.cash]\naddress = ${cash.token}
 account = ${cash.publicBalance('test2').account}\naccount_keys = ${keys.map(key => cash.keyFile(key))}\npassword_file = ${cash.passwordFile}
 [chain]\ntable = cash_own_payments\n[field.reference]\nfile = Reference\nchain = reference
-[amount]\nfile = Amount\nchain = amount\ndecimals = 2\n[match.by_reference]\nkeys = reference\n`);
+[amount]\nfile = Amount\nchain = amount\ndecimals = 2\ncurrency = EUR\nfile_default_currency = EUR\n[match.by_reference]\nkeys = reference\n`);
   const { status, stdout, stderr } = cash.attempt('reconcile', 'rules.ini', 'statement.csv', '-o', 'json');
   assert(stdout, stderr);
   const count = (/** @type {string} */ name) => JSON.parse(stdout).classes.find((/** @type {any} */ one) => one.class === name)?.chain.rows ?? 0;

@@ -23,7 +23,7 @@ contract Payroll {
   function split(address payable to) external payable { to.transfer(msg.value / 2); emit Deposit(msg.sender, msg.value); }
 }`;
 const kPayee = `0x${'5a'.repeat(20)}`;
-const kMatch = '[amount]\nfile = Amount\nchain = amount\n[match.any]\nkeys = amount\n';
+const kMatch = '[amount]\nfile = Amount\nchain = amount\ncurrency = none\n[match.any]\nkeys = amount\n';
 const kRules = `table = coin_transfers\n[chain.only]\nto_address = ${kPayee}\n${kMatch}`;
 const kCalls = new ethers.Interface(['function deposit()', 'function initialise()', 'function withdraw(uint256)', 'function split(address)', 'function setValueByKey(string, string)']);
 const sender = accounts[0].address.toLowerCase();
@@ -83,7 +83,7 @@ async function checkAgreement(context, code) {
   const verified = await target.json('verify', '--all');
   assert.deepEqual([verified.rows, verified.unchecked_tables], [rows, []]);
   for (const { status, stdout, stderr } of await reconcileBoth(target, source)) assert.equal(status, 0, stdout + stderr);
-  for (const { stdout } of await reconcileBoth(target, source, kMatch)) assert.match(stdout, /In doubt: the token .* has 18 decimals/);
+  for (const { stdout } of await reconcileBoth(target, source, kMatch)) assert.match(stdout, /INCOMPLETE: the token .* has 18 decimals/);
 
   for (const address of [sender, wrapped, payroll, kPayee]) {
     /** @type {any} */ let page;
@@ -142,7 +142,7 @@ async function checkPrunedState(context, chain, code) {
   for (const { stdout } of [direct, ...await reconcileBoth(late, source)]) assert.match(stdout, /2 block\(s\) between 1 and 2 are unknown/);
   for (const { stdout } of await reconcileBoth(late, source, kRules, '--from-block', '3')) {
     assert.match(stdout, /1 difference/);
-    assert.doesNotMatch(stdout, /In doubt/);
+    assert.doesNotMatch(stdout, /INCOMPLETE/);
   };
 
   chain.stop();

@@ -105,7 +105,7 @@ function checkReconciliation(cash, auditor, member) {
   const account = addressOf(cash, 'test1'), report = join(cash.home, 'report.csv');
   /** @type {(ledger: string, table: string, statement: string, decimals?: number) => any} */
   const reconcile = (ledger, table, statement, decimals = 2) => {
-    writeFileSync(join(cash.home, 'statement.csv'), `Reference,Amount\n${statement}`);
+    writeFileSync(join(cash.home, 'statement.csv'), `Currency: EUR\nReference,Amount\n${statement}`);
     writeFileSync(join(cash.home, 'rules.ini'), `${ledger}\n[chain]\ntable = ${table}\n[chain.only]\nfrom_address | to_address = ${account}
 [field.reference]\nfile = Reference\nchain = reference\n[amount]\nfile = Amount\nchain = amount\ndecimals = ${decimals}
 chain_negative_if = from_address = ${account}\n[match.by_reference]\nkeys = reference\n[match.by_amount]\nkeys = amount\n`);

@@ -46,7 +46,7 @@ async function addBlocks({ url, payee }) {
 function exportShowsMarker() { expectMarker(readFileSync('hanse.db', 'latin1')); }
 
 function writeStatement({ payee, url }) {
-  write('rules.ini', `[source]\nurl = ${url}\n[chain]\ntable = transactions\n[field.payee]\nfile = Payee\nchain = to_address\n[amount]\nfile = Amount\nchain = value\ndecimals = 0\n[match.payee]\nkeys = payee\n`);
+  write('rules.ini', `[source]\nurl = ${url}\n[chain]\ntable = transactions\n[field.payee]\nfile = Payee\nchain = to_address\n[amount]\nfile = Amount\nchain = value\ncurrency = none\n[match.payee]\nkeys = payee\n`);
   write('statement.csv', `Payee,Amount\n${payee},4321\n`);
 }
 

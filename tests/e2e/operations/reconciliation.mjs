@@ -13,7 +13,7 @@ import { hanse } from '../harness/chain.mjs';
  */
 export function reconcilePayments(chain, { address, hashes }) {
   writeFileSync(join(chain.dir, 'rules.ini'), `[source]\nurl = ${chain.web3(0)}\n[chain]\ntable = transactions
-[chain.only]\nto_address = ${address}\n[field.hash]\nchain = transaction_hash\n[amount]\nchain = value\nbalance = balance
+[chain.only]\nto_address = ${address}\n[field.hash]\nchain = transaction_hash\n[amount]\nchain = value\ncurrency = none\nbalance = balance
 [balance]\naccount = ${address}\n[match.by_hash]\nkeys = hash\n`);
   const run = rows => {
     writeFileSync(join(chain.dir, 'paid.csv'), ['hash,amount,balance', ...rows, ''].join('\n'));

@@ -21,7 +21,7 @@ const kSource = `contract Token {
   }
 }`;
 const kCalls = new ethers.Interface(['function mint(address, uint256)', 'function totalSupply()']);
-const kRules = '[file.only]\namount >= 0\n[amount]\nchain = amount\ndecimals = 2\n[match.any]\nkeys = amount\n';
+const kRules = '[file.only]\namount >= 0\n[amount]\nchain = amount\ndecimals = 2\ncurrency = EUR\n[match.any]\nkeys = amount\n';
 const [issuer, alice, bob] = accounts;
 
 // Mints 100.00 for Alice in block 2 and 50.00 for Bob in block 3. Blocks 4 to 7 push that state out of the history.

@@ -72,7 +72,7 @@ Style = namedtuple("Style", "encoding separator time amount id title total", def
 STYLES = {
     "plain.csv": Style("utf-8", ",", "%Y-%m-%dT%H:%M:%S+01:00"),
     "us.csv": Style(
-        "utf-8-sig", ",", "%m/%d/%Y %I:%M:%S %p", lambda c: "$" + grouped(c), '="{}"', "Statement\r\n", "Total"
+        "utf-8-sig", ",", "%m/%d/%Y %I:%M:%S %p", lambda c: "€" + grouped(c), '="{}"', "Statement\r\n", "Total"
     ),
     "german.csv": Style(
         "cp1252",

@@ -94,6 +94,7 @@ export const reconciliation = {
   read: () => kReports.map(name => json(`reconcile --preview ${name}`)),
   async resume() {
     mint(30);
+    write('rules.ini', `${kRules}[amount]\ncurrency = none\n`); // The upgrade step for a file without a currency.
     const { carried, classes } = await reconcile(read('period-end'), [20], [], 0);
     assert.deepEqual([carried.file.sum, carried.chain.sum], ['30', '20']);
     assert.equal(classes.find(one => one.class === 'matched').file.sum, '50');

@@ -19,7 +19,9 @@ namespace hanse::exporter {
 namespace {
 
 constexpr int kMirrorPollCount = 8;
-constexpr std::chrono::milliseconds kMirrorPollInterval{250};
+constexpr std::chrono::milliseconds kPollInterval{250};
+
+TimeMs system_time_ms() { return std::chrono::system_clock::now().time_since_epoch() / std::chrono::milliseconds(1); }
 
 std::optional<TimeMs> time_of_row(const Rows& rows, std::size_t row) {
   const std::vector<Column>& columns = rows.table().columns;
@@ -80,7 +82,8 @@ Rows as_undecoded_logs(const Rows& rows, const std::set<std::pair<std::int64_t, 
 
 class ExportLedger final : public reconcile::Ledger {
  public:
-  explicit ExportLedger(ExportConfig config) : config_(std::move(config)) {}
+  ExportLedger(ExportConfig config, std::chrono::milliseconds head_timeout)
+      : config_(std::move(config)), head_timeout_(head_timeout) {}
 
   Result<void> open() {
     if (config_.sink.open) return open_export();
@@ -104,6 +107,27 @@ class ExportLedger final : public reconcile::Ledger {
   }
 
   std::vector<TablePtr> tables() const override { return tables_; }
+
+  Result<std::string> confirm_head(const Table& table, std::optional<TimeMs> end_ms) override {
+    // With an end, find_blocks() fails unless the export or the archive has passed it.
+    if (source_error_ || ledger_.is_finite)
+      return end_ms ? ""
+                    : "the source is an archive or is unreachable, so later blocks may exist. Set --to or --to-block.";
+    const bool is_group = ledger_.kind == LedgerKind::group;
+    if (is_group && end_ms && block_time(std::max(ledger_.head, last_block_)).value_or(INT64_MIN) >= *end_ms) return "";
+    const bool is_confirmed = is_group ? TRY(wait_for_quorum(std::min(end_ms.value_or(opened_ms_), opened_ms_)))
+                                       : ledger_.head_state == HeadState::current;
+    if (!is_confirmed)
+      return fmt::format(
+          "{} that block {} is the last, so later payments may be missing. Use a {} that is in sync, or "
+          "set --to-block.",
+          is_group ? "no quorum has confirmed" : "the peer does not confirm", ledger_.head, is_group ? "node" : "peer");
+    if (end_ms || table.kind == TableKind::mirror || last_block_ >= ledger_.head) return "";
+    return fmt::format(
+        "the export is at block {} of {}, so later payments are not compared. Let it catch up, or set --to or "
+        "--to-block.",
+        last_block_, ledger_.head);
+  }
 
   Result<reconcile::BlockRange> find_blocks(const TablePtr& table, const reconcile::Period& period) override {
     if (table->kind == TableKind::mirror && sink_) TRY(wait_for_mirror());
@@ -135,7 +159,7 @@ class ExportLedger final : public reconcile::Ledger {
     return sink_->scan(table, 0, kBlockNumberMax, visit);
   }
 
-  reconcile::Caveats caveats(const Table& table, bool has_end) const override {
+  reconcile::Caveats caveats(const Table& table) const override {
     reconcile::Caveats found;
     if (const std::string_view name = undecoded_table_of(table); !name.empty() && !find_table(name))
       found.doubts.push_back(
@@ -152,37 +176,27 @@ class ExportLedger final : public reconcile::Ledger {
                       imported_blocks_.first, imported_blocks_.last));
     if (table.name == "transactions" && ledger_.kind == LedgerKind::group)
       found.notes.emplace_back("The table transactions omits fees and payments by contracts; coin_transfers has them.");
-    if (has_end || table.kind == TableKind::mirror) return found;
-    if (source_error_)
-      found.doubts.emplace_back(
-          "the node is unreachable, so the export may lack later blocks. Set --to or --to-block.");
-    else if (ledger_.head > last_block_)
-      found.doubts.push_back(
-          fmt::format("the export is at block {} of {}, so later payments are not compared. Let it "
-                      "catch up, or set --to or --to-block.",
-                      last_block_, ledger_.head));
-    else if (ledger_.head_state == HeadState::stale)
-      found.doubts.emplace_back(
-          "the node may lack later blocks. Use a node that is in sync, or set --to or --to-block.");
     return found;
   }
 
   // A token may be initialised after its first transfer, so the newest known value counts.
-  Result<std::optional<int>> token_decimals(const std::string& address, BlockNumber block) override {
+  Result<reconcile::TokenUnit> token_unit(const std::string& address, BlockNumber block) override {
     const auto read_rows = [&](const Rows& rows) -> Result<void> {
-      constexpr std::size_t kAddress = 1, kDecimals = 5;
-      for (std::size_t row = 0; row < rows.size(); ++row)
-        if (!rows.is_null(row, kDecimals))
-          note_decimals(std::string(rows.text(row, kAddress)), rows.integer(row, 0), rows.integer(row, kDecimals));
+      constexpr std::size_t kAddress = 1, kSymbol = 4, kDecimals = 5;
+      for (std::size_t row = 0; row < rows.size(); ++row) {
+        reconcile::TokenUnit unit;
+        if (!rows.is_null(row, kDecimals)) unit.decimals = static_cast<int>(rows.integer(row, kDecimals));
+        if (!rows.is_null(row, kSymbol)) unit.symbol = rows.text(row, kSymbol);
+        note_unit(std::string(rows.text(row, kAddress)), rows.integer(row, 0), unit);
+      }
       return {};
     };
-    if (const TablePtr tokens = find_table("tokens"); tokens && sink_ && decimals_.empty())
+    if (const TablePtr tokens = find_table("tokens"); tokens && sink_ && units_.empty())
       TRY(sink_->scan(tokens, 0, last_block_, read_rows));
-    if (!decimals_.contains(address) && block >= ledger_.oldest_block && block <= ledger_.head)
+    if (!units_.contains(address) && block >= ledger_.oldest_block && block <= ledger_.head)
       TRY(for_each_block(*source_, block, block, std::bind_front(&ExportLedger::note_tokens, this),
                          {.with_tokens = true}));
-    const auto found = decimals_.find(address);
-    return found == decimals_.end() ? std::nullopt : std::optional(found->second.second);
+    return units_[address].second;
   }
 
   Result<std::string> balance(const reconcile::BalanceQuery& query, BlockNumber block) override {
@@ -217,16 +231,17 @@ class ExportLedger final : public reconcile::Ledger {
   }
 
  private:
-  void note_decimals(const std::string& token, BlockNumber block, std::int64_t decimals) {
-    auto& known = decimals_[token];
-    if (block >= known.first) known = {block, static_cast<int>(decimals)};
+  void note_unit(const std::string& token, BlockNumber block, const reconcile::TokenUnit& unit) {
+    if (!unit.decimals && unit.symbol.empty()) return;
+    auto& known = units_[token];
+    if (block >= known.first) known = {block, unit};
   }
 
   Result<void> note_tokens(const SourceBlock& block) {
     const auto* content = std::get_if<GroupBlock>(&block.content);
     if (content == nullptr || !content->tokens) return {};
     for (const TokenInfo& token : content->tokens->tokens)
-      if (token.decimals) note_decimals(to_hex0x(token.address), block.number, *token.decimals);
+      note_unit(to_hex0x(token.address), block.number, {token.decimals, token.symbol.value_or("")});
     return {};
   }
 
@@ -336,15 +351,30 @@ class ExportLedger final : public reconcile::Ledger {
                 last_block_, ledger_.head);
   }
 
+  // Returns true once a whole quorum has confirmed the head at or after `since_ms`, and moves the head to that block.
+  Result<bool> wait_for_quorum(TimeMs since_ms) {
+    const auto deadline = std::chrono::steady_clock::now() + head_timeout_;
+    for (;; std::this_thread::sleep_for(kPollInterval)) {
+      const TimeMs requested_ms = system_time_ms();
+      const LedgerInfo info = TRY(source_->info());
+      if (info.genesis == ledger_.genesis && info.quorum_age_ms && requested_ms - *info.quorum_age_ms >= since_ms) {
+        ledger_.head = std::max(ledger_.head, info.head);
+        if (!sink_) last_block_ = ledger_.head;
+        return true;
+      }
+      if (std::chrono::steady_clock::now() >= deadline) return false;
+    }
+  }
+
   // On a busy chain even a running export is slightly behind, so it gets time to reach the head that open() saw.
   Result<void> wait_for_mirror() {
     if (source_error_)
       return fail(*source_error_, "cannot check that [chain] export is current: {}", source_error_->text);
-    if (ledger_.head < last_block_ || ledger_.head_state == HeadState::stale)
+    if (ledger_.head < last_block_)
       return fail(Code::not_found, "cannot check that [chain] export is current: {} is not in sync",
                   config_.source.description);
     for (int poll = 0; poll < kMirrorPollCount && last_block_ < ledger_.head; ++poll) {
-      std::this_thread::sleep_for(kMirrorPollInterval);
+      std::this_thread::sleep_for(kPollInterval);
       sink_ = TRY(config_.sink.open(SinkAccess::read));
       const State state = TRY(sink_->load()).state;
       last_block_ = TRY(read_cursor(state, config_.from_block)).highest.number;
@@ -391,7 +421,7 @@ class ExportLedger final : public reconcile::Ledger {
       if (last_block_ + 1 >= ledger_.oldest_block && TRY(block_time(last_block_ + 1)) >= end_ms) return {};
       return export_is_behind();
     }
-    if (ledger_.is_finite || ledger_.head < last_block_ || ledger_.head_state == HeadState::stale)
+    if (ledger_.is_finite || ledger_.head < last_block_)
       return fail(Code::not_found,
                   "{} has not reached the end of the period: it ends at block {}; use a node that is in sync",
                   config_.source.description, ledger_.head);
@@ -421,6 +451,8 @@ class ExportLedger final : public reconcile::Ledger {
   }
 
   ExportConfig config_;
+  std::chrono::milliseconds head_timeout_;
+  TimeMs opened_ms_ = system_time_ms();
   std::unique_ptr<Source> source_;
   std::optional<Error> source_error_;  // set if the node is down
   std::unique_ptr<Sink> sink_;         // null if rows come directly from the source
@@ -431,14 +463,15 @@ class ExportLedger final : public reconcile::Ledger {
   BlockTally imported_blocks_;  // the gaps that no node can fill
   TablePtr blocks_table_;       // null unless the sink has it
   BlockNumber last_block_ = -1;
-  std::map<std::string, std::pair<BlockNumber, int>> decimals_;  // by token, with the block that reported them
+  std::map<std::string, std::pair<BlockNumber, reconcile::TokenUnit>>
+      units_;                         // by token, with the block that reported them
   reconcile::Period channel_period_;  // of the last call to find_blocks(); unbounded for a group
 };
 
 }  // namespace
 
-Result<std::unique_ptr<reconcile::Ledger>> open_ledger(ExportConfig config) {
-  auto ledger = std::make_unique<ExportLedger>(std::move(config));
+Result<std::unique_ptr<reconcile::Ledger>> open_ledger(ExportConfig config, std::chrono::milliseconds head_timeout) {
+  auto ledger = std::make_unique<ExportLedger>(std::move(config), head_timeout);
   TRY(ledger->open());
   return ledger;
 }

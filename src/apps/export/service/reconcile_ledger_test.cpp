@@ -24,6 +24,10 @@ struct LedgerPeriod : testing::Test, TestExport {
     }));
     return fmt::to_string(fmt::join(blocks, " "));
   }
+
+  bool is_confirmed(std::optional<TimeMs> end_ms = {}) {
+    return open_ledger(config, {}).value()->confirm_head({}, end_ms).value().empty();
+  }
 };
 
 TEST_F(LedgerPeriod, IncludesItsStartAndExcludesItsEnd) {
@@ -39,8 +43,6 @@ TEST_F(LedgerPeriod, MayEndAfterTheLastBlockOnlyIfNoBlockIsMissing) {
   chain.info.is_finite = true;
   EXPECT_EQ(blocks_in(19'000, 99'000), "rejected");
   chain.info.is_finite = false;
-  chain.info.head_state = HeadState::stale;
-  EXPECT_EQ(blocks_in(19'000, 99'000), "rejected");
   chain.info.head = 21;
   EXPECT_EQ(blocks_in(19'000, 21'001), "rejected");
   EXPECT_EQ(blocks_in(19'000, 21'000), "19 20");
@@ -48,18 +50,49 @@ TEST_F(LedgerPeriod, MayEndAfterTheLastBlockOnlyIfNoBlockIsMissing) {
 
 TEST_F(LedgerPeriod, WithoutAnEndIsInDoubtUnlessItReachesTheNewestBlock) {
   ASSERT_TRUE(run());
-  const auto doubt_count = [&](bool has_end) {
-    return open_ledger(config).value()->caveats({}, has_end).doubts.size();
-  };
-  EXPECT_EQ(doubt_count(false), 0u);
-  chain.info.head_state = HeadState::stale;
-  EXPECT_EQ(doubt_count(false), 1u);
-  chain.info.head_state = HeadState::current;
+  chain.info.quorum_age_ms = 0;
+  EXPECT_TRUE(is_confirmed());
+  chain.info.is_finite = true;
+  EXPECT_FALSE(is_confirmed());
+  chain.info.is_finite = false;
   chain.info.head = 21;
-  EXPECT_EQ(doubt_count(false), 1u);
-  EXPECT_EQ(doubt_count(true), 0u);
+  EXPECT_FALSE(is_confirmed());
+  EXPECT_TRUE(is_confirmed(20'000));
   chain.is_down = true;
-  EXPECT_EQ(doubt_count(false), 1u);
+  EXPECT_FALSE(is_confirmed());
+}
+
+TEST_F(LedgerPeriod, NeedsALaterBlockOrAQuorumsConfirmationFromAfterItsEnd) {
+  config.sink = {};
+  constexpr TimeMs kMinuteMs = 60'000;
+  const TimeMs now_ms = std::chrono::system_clock::now().time_since_epoch() / std::chrono::milliseconds(1);
+  chain.info.head_state = HeadState::current;
+  EXPECT_TRUE(is_confirmed(20'000));
+  EXPECT_FALSE(is_confirmed(20'001));
+  chain.info.quorum_age_ms = 10 * kMinuteMs;
+  EXPECT_TRUE(is_confirmed(now_ms - (11 * kMinuteMs)));
+  EXPECT_FALSE(is_confirmed(now_ms - (9 * kMinuteMs)));
+  EXPECT_FALSE(is_confirmed());
+  chain.info.quorum_age_ms = 0;
+  EXPECT_TRUE(is_confirmed(now_ms + kMinuteMs));
+}
+
+TEST_F(LedgerPeriod, IncludesTheBlocksUpToTheConfirmedHead) {
+  config.sink = {};
+  const auto ledger = open_ledger(config, {}).value();
+  chain.info.head = 22;
+  chain.info.quorum_age_ms = 0;
+  EXPECT_EQ(ledger->confirm_head({}, 99'000).value(), "");
+  EXPECT_EQ(ledger->find_blocks(ledger->tables().front(), {.to_ms = 99'000}).value().last, 22);
+}
+
+TEST_F(LedgerPeriod, OfAChannelNeedsAPeerThatIsCurrent) {
+  config.sink = {};
+  chain.info.kind = LedgerKind::channel;
+  for (const HeadState state : {HeadState::unknown, HeadState::stale, HeadState::current}) {
+    chain.info.head_state = state;
+    EXPECT_EQ(is_confirmed(3000), state == HeadState::current);
+  }
 }
 
 TEST_F(LedgerPeriod, OfAMirrorMustReachTheHead) {

@@ -10,7 +10,7 @@ namespace {
 class Accounts : public ReconcileFixture {
  protected:
   Accounts() {
-    columns = kStatementRules;
+    columns = kStatementRules + std::string("currency=EUR\n");
     ledger.payments = {{"A", "10000", "2026-01-05T12:00Z"}};
   }
 
@@ -26,7 +26,7 @@ class Accounts : public ReconcileFixture {
     summary = {};
     const std::string outcome = run(text, rules);
     EXPECT_FALSE(summary.bridge.empty()) << outcome;
-    return summary.is_clean();
+    return summary.verdict().has_passed();
   }
 
   bool is_clean_on(int day, const std::string& text, const std::string& rules = "") {
@@ -78,7 +78,7 @@ TEST_F(Accounts, NeedACurrentBalanceToBackATokenAndAStatementIfAFilterNamesThem)
 }
 
 TEST_F(Accounts, OfATableCloseWithAStatedBalanceInTheTokensCurrency) {
-  const std::string rules = balance + "[file.only]\nkind=in\n[amount]\nbalance=saldo\ncurrency=EUR\n";
+  const std::string rules = balance + "[file.only]\nkind=in\n[file.others]\nkind~=.\n[amount]\nbalance=saldo\n";
   const std::string rows = "reference,amount,kind,saldo,currency\nA,100,in,100,EUR\n";
   EXPECT_TRUE(is_clean(rows + "B,70,other,70,USD\n", rules));
   EXPECT_FALSE(is_clean(rows + "B,-70,out,30,EUR\nC,70,pending,,EUR\n", rules));
@@ -113,7 +113,7 @@ TEST_F(Accounts, KeepAReturnThatAFeeHasReduced) {
 }
 
 TEST_F(Accounts, NoticeACancelledMatchAndARestoredLedger) {
-  const std::string rules = "[reconcile]\nstate=state.db\n[time]\nfile=date\n[file.only]\nstatus=booked\n";
+  const std::string rules = "[reconcile]\nstate=state.db\n[time]\nfile=date\n[file.except]\nstatus=cancelled\n";
   const std::string header = "date,reference,amount,status\n";
   ledger.payments.push_back({"B", "100", "2026-01-05T13:00Z"});
   const std::string second = "2026-01-05,B,1,booked\n";
@@ -142,7 +142,7 @@ TEST_F(Accounts, ContinueFromRunToRunAndKeepTheirDoubts) {
   EXPECT_FALSE(is_clean_on(7, mt940(3, 7, 500, 500)));
   EXPECT_EQ(bridge(kFile), "Opening balance 100, Unexplained 400, Closing balance 500");
   EXPECT_FALSE(is_clean_on(8, mt940(4, 8, 500, 500)));
-  const std::string& note = summary.notes.back();
+  const std::string& note = summary.doubts.unchecked().back();
   const std::string id = note.substr(note.find(" = REASON") - 15, 15);
   EXPECT_TRUE(is_clean_on(8, mt940(4, 8, 500, 500), "[accepted]\n" + id + "=own funds"));
   EXPECT_TRUE(is_clean_on(9, mt940(5, 9, 500, 500)));
@@ -190,13 +190,18 @@ TEST_F(Accounts, KeepAReturnWithItsPaymentThroughAnyFilter) {
           << filter << entry;
   const std::string bounced = monday + mt940(2, 6, 100, 100, {"D30,NTRFX", "C30,NRTIX"});
   EXPECT_TRUE(is_clean(bounced, credits));
-  EXPECT_TRUE(is_clean(bounced, "[file.only]\nreference ~= ^A"));
+  EXPECT_TRUE(is_clean(bounced, "[file.only]\nreference ~= ^A\n[file.others]\nreference=X"));
 }
 
 TEST_F(Accounts, DoubtAnExcludedRowThatUndoesAComparedOne) {
-  const std::string csv = "Reference,Amount\nA,100\nA,-100\n";
-  EXPECT_FALSE(is_clean(csv, credits));
-  EXPECT_TRUE(is_clean(csv, credits + "[file]\ncheck_returns=false"));
+  for (const std::string amount : {"-100", "-97.50", "-102.50"}) {
+    const std::string csv = "Reference,Amount\nA,100\nA," + amount;
+    EXPECT_FALSE(is_clean(csv, credits)) << amount;
+    EXPECT_TRUE(is_clean(csv, credits + "[file]\ncheck_returns=false")) << amount;
+  }
+  EXPECT_TRUE(is_clean("Reference,Amount\nA,100\nB,-97.50\n", credits));
+  EXPECT_TRUE(is_clean_on(5, "Reference,Amount\nA,100\n", credits));
+  EXPECT_FALSE(is_clean_on(6, "Reference,Amount\nA,-97.50\n", credits));
   EXPECT_FALSE(summary.is_completeness_checked);
 }
 
@@ -224,14 +229,14 @@ TEST_F(Accounts, MustHaveTheBalanceOfTheChain) {
   EXPECT_TRUE(is_clean(text, credits + balance + "offset=-1"));
   EXPECT_FALSE(is_clean(mt940(1, 5, 7, 107, {"C100,NTRFB"}), balance));
   EXPECT_FALSE(has_note("offset ="));
-  EXPECT_EQ(describe_outcome(summary), "2 differences. The result is also in doubt; see the notes.");
+  EXPECT_EQ(describe_outcome(summary), "2 differences. The result is also in doubt.");
   EXPECT_FALSE(is_clean(mt940(1, 5, 0, 99, {"C99,NTRFA"}), "amount_tolerance=1\n" + balance));
   EXPECT_FALSE(is_clean("Reference,Amount\nA,100\n", balance));
 }
 
 TEST_F(Accounts, ExplainTheirBalanceByOpenAndAcceptedRows) {
   EXPECT_FALSE(is_clean_on(5, mt940(1, 5, 0, 99, {"C100,NTRFA", "D1,NCHGFEE"}), balance));
-  EXPECT_EQ(summary.doubt_count, 0u);
+  EXPECT_TRUE(summary.doubts.has_passed());
   EXPECT_TRUE(is_clean_on(6, mt940(2, 6, 99, 99), balance + "[accepted]\n" + first_difference("file_row_id") + "=fee"));
   EXPECT_TRUE(is_clean_on(7, mt940(3, 7, 99, 99), balance));
   EXPECT_EQ(bridge(kChain), "Opening balance 100, Closing balance 100");

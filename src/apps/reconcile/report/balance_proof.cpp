@@ -56,7 +56,7 @@ void BalanceProof::complete_bridge() const {
                            results.total_of(RowClass::withdrawn) != Tallies();
   const bool is_explained = balances[kFile] && bridge.unexplained == Amount();
   if (!is_explained || !has_repeats) summary.add({.doubts = history.breaks});
-  const bool has_cause = summary.doubt_count > 0 || results.total_of(RowClass::wrong_total) != Tallies();
+  const bool has_cause = !summary.doubts.has_passed() || results.total_of(RowClass::wrong_total) != Tallies();
   if (bridge.unexplained != Amount() && !has_cause)
     summary.add({.doubts = {fmt::format(
                      "the rows leave {} of the closing balance unexplained. Give each statement once; if the bank has "

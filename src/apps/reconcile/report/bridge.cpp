@@ -40,8 +40,7 @@ Bridge build_bridge(const Results& results, const Tallies& carried,
   add("Less withdrawn rows", "adjustment", {negated(results.total_of(RowClass::withdrawn)[kFile])});
   add("Less rows that are not booked", "adjustment", {Tally{0, results.unbooked_correction()}});
   add("Signs that the rules ignore", "adjustment", {Tally{0, results.sign_correction()}});
-  if (balances[kChain])
-    add("Less excluded chain rows", "adjustment", {Tally(), negated(results.total_of(RowClass::excluded)[kChain])});
+  add("Less excluded chain rows", "adjustment", {Tally(), negated(results.total_of(RowClass::excluded)[kChain])});
   add("Movements that were not compared", "adjustment", {Tally(), Tally{0, rest_of(kChain)}});
   bridge.unexplained = rest_of(kFile);
   add("Unexplained", "adjustment", {Tally{0, bridge.unexplained}});

@@ -26,7 +26,8 @@ th { position: sticky; top: 0; background: Canvas }
 summary { font-size: 1.15rem; font-weight: 600; cursor: pointer; margin: .5rem 0 }
 .number { text-align: right }
 .outcome { font-size: 1.3rem; padding: .5rem 1rem; border-left: 4px solid #2a4; background: #2a42 }
-.outcome.open { border-color: #d43; background: #d432 }
+.outcome.failed { border-color: #d43; background: #d432 }
+.outcome.incomplete { border-color: #d90; background: #d902 }
 @media print { div { max-height: none } td { white-space: normal; overflow-wrap: anywhere } }
 </style>
 )";
@@ -48,8 +49,8 @@ class HtmlReport final : public ReportWriter {
 
   Result<void> begin(const Summary& summary) override {
     out_ << kHtmlHead;
-    out_ << fmt::format("<title>{0}</title>\n<h1>{0}</h1>\n<p class=\"outcome{1}\">{2}</p>\n",
-                        "Reconciliation of " + escape_html(summary.file_name), summary.is_clean() ? "" : " open",
+    out_ << fmt::format("<title>{0}</title>\n<h1>{0}</h1>\n<p class=\"outcome {1}\">{2}</p>\n",
+                        "Reconciliation of " + escape_html(summary.file_name), summary.verdict().name(),
                         describe_outcome(summary));
     write_table(bridge_rows(summary), {{0, false}, {1, true}, {2, true}, {3, true}, {4, true}}, true);
     write_table(fact_rows(summary), {{0, false}, {1, false}}, false);

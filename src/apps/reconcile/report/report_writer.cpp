@@ -71,8 +71,8 @@ class JsonReport final : public ReportWriter {
   JsonReport(std::ostream& out, bool has_lines) : out_(out), has_lines_(has_lines) {}
 
   Result<void> begin(const Summary& summary) override {
-    if (has_lines_) out_ << R"({"summary":)" << to_json(summary) << "}\n";
-    else out_ << to_json(summary) << '\n';
+    if (has_lines_) out_ << R"({"summary":)" << to_json(summary, true) << "}\n";
+    else out_ << to_json(summary, true) << '\n';
     return {};
   }
 

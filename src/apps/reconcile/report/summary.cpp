@@ -4,7 +4,7 @@
 
 #include "apps/reconcile/values/text.hpp"
 #include "base/text_encoding.hpp"
-#include "codec/json_writer.hpp"
+#include "codec/verdict_json.hpp"
 
 namespace hanse::reconcile {
 namespace {
@@ -117,17 +117,28 @@ std::uint64_t Summary::difference_count() const {
 
 void Summary::add(const Caveats& caveats) {
   std::ranges::copy(caveats.notes, std::back_inserter(notes));
-  for (const std::string& doubt : caveats.doubts) notes.push_back("In doubt: " + doubt);
-  if (first_doubt.empty() && !caveats.doubts.empty()) first_doubt = caveats.doubts.front();
-  doubt_count += caveats.doubts.size();
+  for (const std::string& doubt : caveats.doubts) doubts.omit(doubt);
+}
+
+Verdict Summary::verdict() const {
+  Verdict verdict = doubts;
+  if (difference_count() > 0) verdict.fail();
+  return verdict;
+}
+
+std::vector<std::string> Summary::notes_and_doubts() const {
+  std::vector<std::string> all = notes;
+  for (const std::string& doubt : doubts.unchecked()) all.push_back("In doubt: " + doubt);
+  return all;
 }
 
 std::string describe_outcome(const Summary& summary) {
+  const Verdict verdict = summary.verdict();
+  if (verdict.has_passed()) return "No differences.";
+  if (!verdict.has_failed()) return "The compared rows agree, but the result is in doubt.";
   const std::uint64_t count = summary.difference_count();
-  if (count == 0 && !summary.is_clean()) return "The compared rows agree, but the result is in doubt; see the notes.";
-  if (count == 0) return "No differences.";
   return fmt::format("{} difference{}.{}", count, count == 1 ? "" : "s",
-                     summary.doubt_count > 0 ? " The result is also in doubt; see the notes." : "");
+                     verdict.unchecked().empty() ? "" : " The result is also in doubt.");
 }
 
 std::vector<TextRow> fact_rows(const Summary& summary) {
@@ -150,7 +161,7 @@ std::vector<TextRow> fact_rows(const Summary& summary) {
         {"Balance", fmt::format("file {} = chain {} + offset {} + open and accepted rows {} + unexplained {}",
                                 balance->file.to_text(), balance->chain.to_text(), balance->offset.to_text(),
                                 balance->open_items.to_text(), balance->unexplained().to_text())});
-  for (const std::string& note : summary.notes) rows.push_back({"Note", note});
+  for (const std::string& note : summary.notes_and_doubts()) rows.push_back({"Note", note});
   return rows;
 }
 
@@ -188,7 +199,9 @@ std::string line_json(const TextRow& columns, const TextRow& cells) {
 }
 
 std::string to_text(const Summary& summary) {
-  std::string text = format_table(fact_rows(summary)) + "\n";
+  std::vector<TextRow> facts = fact_rows(summary);
+  facts.resize(facts.size() - summary.doubts.unchecked().size());
+  std::string text = format_table(facts) + "\n";
   for (const TextRow& cells : summary.first_differences) text += describe_line(summary.columns, cells);
   if (const std::uint64_t more = summary.difference_count() - summary.first_differences.size(); more > 0)
     text += fmt::format("… and {} more; --report lists them all.\n", more);
@@ -196,10 +209,12 @@ std::string to_text(const Summary& summary) {
   return text + format_table(bridge_rows(summary), 1) + "\n" + describe_outcome(summary);
 }
 
-std::string to_json(const Summary& summary) {
+std::string to_json(const Summary& summary, bool has_verdict) {
   JsonWriter json;
   json.begin_object().key("version").raw("1").key("differences").number(summary.difference_count());
-  json.key("doubts").number(summary.doubt_count);
+  json.key("doubts").number(summary.doubts.unchecked().size());
+  if (has_verdict) write_verdict(json, summary.verdict());
+  json.key("is_currency_checked").boolean(summary.is_currency_checked);
   json.key("file").begin_object().key("name").text(summary.file_name).key("sha256").text(summary.file_sha256);
   json.key("format").text(summary.file_format).end_object().key("rules_sha256").text(summary.rules_sha256);
   json.key("ledger").begin_object().key("name").text(summary.ledger.name).key("genesis").text(summary.ledger.genesis);
@@ -218,7 +233,7 @@ std::string to_json(const Summary& summary) {
   write_tallies(json.key("total").begin_object(), summary.total()).end_object();
   write_bridge(json, summary);
   json.key("notes").begin_array();
-  for (const std::string& note : summary.notes) json.text(note);
+  for (const std::string& note : summary.notes_and_doubts()) json.text(note);
   json.end_array().key("columns").begin_array();
   for (const std::string& column : summary.columns) json.text(column);
   json.end_array().key("first_differences").begin_array();

@@ -6,6 +6,7 @@
 #include "apps/reconcile/accounts/history.hpp"
 #include "apps/reconcile/report/bridge.hpp"
 #include "base/display/text_table.hpp"
+#include "base/verdict.hpp"
 
 namespace hanse::reconcile {
 
@@ -24,19 +25,21 @@ struct Summary {
   ClassTotals classes;
   Tallies read;
   Tallies carried;
-  std::vector<std::string> notes;  // including the doubts
-  std::uint64_t doubt_count = 0;
-  std::string first_doubt;
+  std::vector<std::string> notes;
+  Verdict doubts;
   std::vector<BridgeLine> bridge;
   std::vector<Account> accounts;
   bool is_completeness_checked = false;
+  bool is_currency_checked = false;
   std::optional<BalanceComparison> balance;
   TextRow columns;
   std::vector<TextRow> first_differences;
 
   Tallies total() const;
   std::uint64_t difference_count() const;
-  bool is_clean() const { return difference_count() == 0 && doubt_count == 0; }
+  // Differences make it fail, and doubts make it incomplete.
+  Verdict verdict() const;
+  std::vector<std::string> notes_and_doubts() const;
   void add(const Caveats& caveats);
 };
 
@@ -51,7 +54,8 @@ std::vector<TextRow> bridge_rows(const Summary& summary);
 // Returns an object with the line's non-empty cells.
 std::string line_json(const TextRow& columns, const TextRow& cells);
 
+// The command adds the verdict and its doubts to the text and to the JSON, so only a report sets `has_verdict`.
 std::string to_text(const Summary& summary);
-std::string to_json(const Summary& summary);
+std::string to_json(const Summary& summary, bool has_verdict = false);
 
 }  // namespace hanse::reconcile

@@ -14,12 +14,10 @@ constexpr std::int64_t kIdleDayCountMax = 5;
 
 class FileRecordReader {
  public:
-  FileRecordReader(SurveyedFile& file, const Rules& rules, const FileRecordOptions& options, CurrencyCheck& currencies,
-                   Returns& returns)
+  FileRecordReader(SurveyedFile& file, const Rules& rules, const FileRecordOptions& options, Returns& returns)
       : file_(file),
         rules_(rules),
         options_(options),
-        currencies_(currencies),
         returns_(returns),
         draft_(kFile, rules.fields.size(), options.period_end_ms.value_or(0)) {
     if (file.statements.empty()) file.statements.push_back({.last_row = UINT64_MAX});
@@ -32,10 +30,9 @@ class FileRecordReader {
     while (row_.number > statement().last_row && statement_index_ + 1 < file_.statements.size()) ++statement_index_;
     if (row_.kind == opening_balance || row_.kind == closing_balance) read_balance_line();
     else if (row_.kind >= note) read_classified();
-    else if (row_.number >= file_.footer_start || (row_.kind == remark && row_.number > file_.last_data_row))
-      report_other(RowClass::not_data, "footer");
+    else if (row_.number >= file_.footer_start) report_other(RowClass::not_data, "footer");
     else if (row_.kind == title) report_other(RowClass::not_data, "title or header");
-    else if (row_.kind == total || (row_.kind == amount_only && is_unlabelled_total())) read_total();
+    else if (row_.kind == total) read_total();
     else if (row_.kind == malformed || row_.kind == remark) read_malformed();
     else read_data();
   }
@@ -44,6 +41,17 @@ class FileRecordReader {
     report_closing_balance(balances_.explain_lines());
     Caveats caveats;
     if (!tabular::is_statement(file_.info.format)) finish_table(caveats);
+    file_.has_unstated_currency = unstated_row_ > 0 || (rules_.balance && statement().closing && !has_any_currency_ &&
+                                                        statement().currency.empty());
+    if (file_.has_unstated_currency)
+      caveats.doubts.push_back(fmt::format(
+          "the currency of {} is unknown. Set [amount] file_currency to its column, or file_default_currency to a code "
+          "if the file states none.",
+          unstated_row_ > 0 ? fmt::format("row {}", unstated_row_) : "the balance"));
+    if (possible_total_row_ > 0)
+      caveats.notes.push_back(
+          fmt::format("Row {} is the sum of the rows above it. If it is a total, add its label to [file] total_labels.",
+                      possible_total_row_));
     if (has_foreign_row_)
       caveats.doubts.emplace_back(
           "rows are compared whose account [balance] does not add. Select the same accounts and currency in "
@@ -122,6 +130,7 @@ class FileRecordReader {
     const bool is_closing = row_.kind == SavedRow::Kind::closing_balance;
     auto balance = row_.cells[SavedRow::kBalance].text.empty() ? read_amount() : read_money(SavedRow::kBalance, "");
     if (balance) check_currencies();
+    if (balance && !has_currency_) check_currency(rules_.amount.file_default_currency);
     if (!balance || row_.marks.is_unbooked) {
       report_other(RowClass::wrong_total,
                    balance ? "the balance is in another currency" : "the balance is not a number");
@@ -171,12 +180,12 @@ class FileRecordReader {
   }
 
   void check_currency(std::string_view currency) {
-    if (!currencies_.is_expected(currency)) {
-      draft_.reject("currency", currency, rules_.amount.currency);
-      // A table's balances are those of one account in the expected currency.
-      row_.marks.is_unbooked |= !tabular::is_statement(file_.info.format);
-    }
-    if (row_.exclusion.empty()) currencies_.add(currency);
+    has_currency_ |= !currency.empty();
+    has_any_currency_ |= has_currency_;
+    if (may_be_same_currency(currency, rules_.amount.currency)) return;
+    draft_.reject("currency", currency, rules_.amount.currency);
+    // A table's balances are those of one account in the expected currency.
+    row_.marks.is_unbooked |= !tabular::is_statement(file_.info.format);
   }
 
   // A filter cannot exclude a row that contradicts itself.
@@ -187,7 +196,7 @@ class FileRecordReader {
 
   void check_amount_currency(std::string_view currency) {
     if (currency.empty()) return;
-    if (!CurrencyCheck(cell_currency_).is_expected(currency)) reject_contradiction(currency, "the row's currency");
+    if (!may_be_same_currency(currency, cell_currency_)) reject_contradiction(currency, "the row's currency");
     check_currency(currency);
   }
 
@@ -213,9 +222,11 @@ class FileRecordReader {
       currency_cell_ = cell;
       cell_currency_ = currencies_in_cell(cell);
     }
+    has_currency_ = false;
     for (std::size_t i = 0; i <= SavedRow::kBalance; ++i)
       if (row_.cells[i].type == tabular::CellType::text)
         check_amount_currency(currencies_in_amount(row_.cells[i].text));
+    for (const std::string& currency : file_.currencies) check_amount_currency(currency);
     check_currency(cell_currency_);
   }
 
@@ -272,11 +283,6 @@ class FileRecordReader {
                        all_.debits.to_text());
   }
 
-  bool is_unlabelled_total() {
-    const auto amount = read_amount();
-    return amount && row_.number == file_.last_data_row && data_rows_ > 1 && equals_a_sum(*amount);
-  }
-
   void read_total() {
     const auto total = read_amount();
     const auto is_filled = [](const tabular::Cell& cell) {  // Spreadsheets write errors as #REF! or #N/A.
@@ -292,15 +298,14 @@ class FileRecordReader {
   }
 
   void read_malformed() {
-    const char* reason =
-        row_.kind == SavedRow::Kind::remark ? "the whole row is in one cell" : "more cells than the header has";
-    if (row_.kind == SavedRow::Kind::malformed && file_.info.format == tabular::Format::json_lines)
-      reason = "not a JSON object";
-    if (row_.kind == SavedRow::Kind::malformed && file_.info.format == tabular::Format::fixed_width)
-      reason = "longer than the widths";
+    const bool is_remark = row_.kind == SavedRow::Kind::remark;
+    const char* reason = "more cells than the header has";
+    if (file_.info.format == tabular::Format::json_lines) reason = "not a JSON object";
+    if (file_.info.format == tabular::Format::fixed_width) reason = "longer than the widths";
+    if (is_remark) reason = "one cell without an amount; for a footer, set [file] footer_rows or ignore";
     draft_.note = fmt::format("{}: {}", reason, row_.text);
     // The cells of a malformed row cannot be trusted to exclude it.
-    options_.visit_data(draft_.finish(), row_.kind == SavedRow::Kind::remark ? row_.exclusion : "");
+    options_.visit_data(draft_.finish(), is_remark ? row_.exclusion : "");
   }
 
   void read_field(std::size_t index) {
@@ -343,6 +348,7 @@ class FileRecordReader {
       sum->with_signs += amount;
     }
     check_unit(amount, row_.unit);
+    if (!has_currency_) check_currency(rules_.amount.file_default_currency);
     if (!rules_.amount.fee_column.empty()) amount = amount - read_fee();
     const bool has_balance = !row_.cells[SavedRow::kBalance].text.empty();
     if (!row_.marks.is_unbooked) {
@@ -400,7 +406,11 @@ class FileRecordReader {
   void read_data() {
     ++data_rows_;
     check_currencies();
-    if (const auto amount = read_amount()) set_amount(*amount);
+    const auto written = read_amount();
+    if (written && row_.number == file_.last_data_row && data_rows_ > 2 && equals_a_sum(*written) &&
+        rules_.file.total_labels.empty())
+      possible_total_row_ = row_.number;
+    if (written) set_amount(*written);
     if (row_.marks.is_unbooked) draft_.flags |= kUnbooked;
     booked_ = {0, INT64_MAX};
     const bool is_in_period = rules_.time.file_column.empty() || read_time();
@@ -408,6 +418,8 @@ class FileRecordReader {
     const Record record = draft_.finish();
     if (const std::string_view amount = record.amount_text(); amount.contains('.'))
       fraction_digits_ = std::max(fraction_digits_, static_cast<int>(amount.size() - amount.find('.') - 1));
+    if (written && !has_currency_ && is_in_period && row_.exclusion.empty() && unstated_row_ == 0)
+      unstated_row_ = row_.number;
     has_foreign_row_ |= rules_.balance && is_in_period && row_.exclusion.empty() && !backs_chain(statement(), rules_);
     if (!row_.marks.is_unbooked) ++statement().entry_count;
     statement().digest += record.fingerprint();
@@ -422,7 +434,6 @@ class FileRecordReader {
   std::size_t statement_index_ = 0;
   const Rules& rules_;
   const FileRecordOptions& options_;
-  CurrencyCheck& currencies_;
   Returns& returns_;
   std::string currency_cell_, cell_currency_;  // the latest cell of the currency column, and what it means
   BalanceCheck balances_;
@@ -434,6 +445,10 @@ class FileRecordReader {
   RunningSum section_;  // since the last total that a data row follows
   bool has_section_ended_ = false;
   bool has_foreign_row_ = false;
+  bool has_currency_ = false;  // True if the current row states its currency.
+  bool has_any_currency_ = false;
+  std::uint64_t unstated_row_ = 0;  // the first compared row that states no currency
+  std::uint64_t possible_total_row_ = 0;
   std::optional<Amount> total_balance_;  // in a total row below the entries
   Amount debit_;                         // of the row that read_amount() read last; positive unless it is a reversal
   TimeSpan booked_;                      // when the current row can have been booked
@@ -445,8 +460,8 @@ class FileRecordReader {
 }  // namespace
 
 Result<Caveats> read_file_records(SurveyedFile& file, const Rules& rules, const FileRecordOptions& options,
-                                  CurrencyCheck& currencies, Returns& returns) {
-  FileRecordReader reader(file, rules, options, currencies, returns);
+                                  Returns& returns) {
+  FileRecordReader reader(file, rules, options, returns);
   TRY(file.rows.for_each([&](std::string_view item) {
     reader.read(item);
     return Result<void>();

@@ -29,6 +29,6 @@ struct FileRecordOptions {
 // Passes every row to one of the two visitors or to `returns`, and completes the file's statements. A table becomes one
 // statement. Errors: io.
 Result<Caveats> read_file_records(SurveyedFile& file, const Rules& rules, const FileRecordOptions& options,
-                                  CurrencyCheck& currencies, Returns& returns);
+                                  Returns& returns);
 
 }  // namespace hanse::reconcile

@@ -2,7 +2,6 @@
 // Copyright the Hanse authors
 #include "apps/reconcile/sides/file_side.hpp"
 
-#include "apps/reconcile/sides/stray_numbers.hpp"
 #include "apps/reconcile/statements/statement_reader.hpp"
 #include "apps/reconcile/values/digest.hpp"
 #include "base/text_encoding.hpp"
@@ -12,16 +11,9 @@ namespace {
 
 constexpr std::size_t kInspectedSheetCountMax = 16;
 
-// Several currencies are in order if no row can match without its currency, such as through a table of tokens.
-bool compares_currencies(const Rules& rules) {
-  const auto is_currency = [&](std::size_t field) {
-    const std::string column = column_key(rules.fields[field].file_column);
-    if (rules.amount.currency_column.empty()) return std::ranges::count(kCurrencyColumns, column) > 0;
-    return column == column_key(rules.amount.currency_column);
-  };
-  return std::ranges::all_of(rules.matches, [&](const MatchRule& rule) {
-    return std::ranges::any_of(rule.keys, is_currency) || std::ranges::any_of(rule.compared, is_currency);
-  });
+Result<bool> is_empty_sheet(const std::string& path, const tabular::ReadOptions& sheet) {
+  const auto reader = TRY(tabular::open_reader(path, sheet));
+  return TRY(reader->next()) == nullptr;
 }
 
 }  // namespace
@@ -64,9 +56,9 @@ void FileSide::check_other_sheets(const FileSource& source) {
   for (std::size_t i = 0; i < info.sheets.size(); ++i) {
     options.sheet = info.sheets[i];
     if (options.sheet == info.sheet) continue;
-    if (i < kInspectedSheetCountMax && !may_have_numbers(source.path, options).value_or(true)) continue;
+    if (i < kInspectedSheetCountMax && is_empty_sheet(source.path, options).value_or(false)) continue;
     surveyed_->caveats.doubts.push_back(
-        fmt::format(R"(the sheet "{}" may have numbers, but was not read. List the sheets to read in [file] sheets, )"
+        fmt::format(R"(the sheet "{}" was not read. List the sheets to read in [file] sheets, )"
                     R"(or set sheet = {} to read only that sheet.)",
                     printable(options.sheet), printable(info.sheet)));
     return;
@@ -104,7 +96,8 @@ Result<History> FileSide::read(FileRecordOptions options, Returns returns, const
     options.source_index = index;
     if (sources_.size() > 1) options.source_name = sources_[index].name;
     options.truncated_ids = intact_on_chain & ~surveyed_->has_intact_long_ids;
-    add_caveats(sources_[index], TRY(read_file_records(*surveyed_, rules_, options, currencies_, returns)));
+    add_caveats(sources_[index], TRY(read_file_records(*surveyed_, rules_, options, returns)));
+    has_unstated_currency_ |= surveyed_->has_unstated_currency;
     for (Statement& statement : surveyed_->statements) {
       statement.source = index;
       if (statement.name.empty()) statement.name = excerpt(sources_[index].name, 200);
@@ -116,7 +109,6 @@ Result<History> FileSide::read(FileRecordOptions options, Returns returns, const
   TRY(returns.finish(options.visit_data, caveats_));
   History history = trace_accounts(std::move(statements_), rules_.file);
   TRY(visit_once(records, history.may_overlap, visit, visit_repeated));
-  if (!compares_currencies(rules_)) currencies_.report(caveats_);
   return history;
 }
 

@@ -17,7 +17,6 @@ class FileSide {
       : sources_(sources.list()),
         rules_(rules),
         statements_(std::move(carried)),
-        currencies_(rules.amount.currency),
         caveats_{sources.notes()} {}
 
   // Loads the lookup tables and surveys the first source, so that most errors appear before the slow scan of the
@@ -29,6 +28,7 @@ class FileSide {
 
   // These describe the files that have been read.
   std::uint64_t row_count() const { return row_count_; }
+  bool has_unstated_currency() const { return has_unstated_currency_; }
   const Caveats& caveats() const { return caveats_; }
   std::string describe_formats() const { return fmt::format("{}", fmt::join(formats_, "; ")); }
 
@@ -46,7 +46,7 @@ class FileSide {
   std::uint64_t row_count_ = 0;
   std::set<std::string> formats_;
   std::vector<Statement> statements_;
-  CurrencyCheck currencies_;
+  bool has_unstated_currency_ = false;
   Caveats caveats_;
 };
 

@@ -8,7 +8,6 @@
 #include <ranges>
 
 #include "apps/reconcile/sides/filter_survey.hpp"
-#include "apps/reconcile/sides/stray_numbers.hpp"
 #include "apps/reconcile/statements/statement_reader.hpp"
 #include "apps/reconcile/values/format_survey.hpp"
 #include "base/text_encoding.hpp"
@@ -19,6 +18,30 @@ namespace {
 using tabular::CellType;
 
 bool has_text(const tabular::Cell& cell) { return !trimmed(cell.text).empty(); }
+
+// An error cell may stand for a number too.
+bool has_digit(const tabular::Cell& cell) {
+  std::string buffer;
+  return cell.type == CellType::error || std::ranges::any_of(clean_cell(cell.text, buffer), is_digit);
+}
+
+// Returns true if two stray quotes have joined several rows of a CSV file into this one. Such a cell has the rest of
+// one row and the start of another, and so a row's separators for each line break.
+bool has_swallowed_rows(const tabular::Row& row, std::string_view separator, std::size_t column_count,
+                        std::size_t amount_column) {
+  for (std::size_t i = 0; i < row.cells.size() && column_count > 1; ++i) {
+    const std::string_view text = row.cells[i].text;
+    if (!text.contains('\n')) continue;
+    std::vector<std::string_view> values;
+    for (const auto line : std::views::split(text, '\n'))
+      for (const auto value : std::views::split(line, separator)) values.emplace_back(value.begin(), value.end());
+    const auto line_breaks = static_cast<std::size_t>(std::ranges::count(text, '\n'));
+    if (values.size() != (line_breaks * column_count) + 1) continue;
+    const std::string_view amount = trimmed(values[(amount_column + column_count - (i % column_count)) % column_count]);
+    if (amount.empty() || FormatSurvey().add_number(amount, 0)) return true;
+  }
+  return false;
+}
 
 std::string row_text(const tabular::Row& row) {
   std::string text;
@@ -71,8 +94,8 @@ class FileSurveyor {
     header_ = TRY(find_header(reader, rules_.file, references_));
     for (const std::string& reference : references_)
       columns_.push_back(reference.empty() ? SIZE_MAX : TRY(header_.find(reference)));
-    if (!is_statement_) find_currency_column();
-    filters_.emplace(rules_, file_.info, std::span(columns_).subspan(saved_.cells.size() + 1), header_.names.size());
+    if (!is_statement_) find_currencies();
+    filters_.emplace(rules_, file_.info, std::span(columns_).subspan(saved_.cells.size() + 1));
     std::deque<std::string> footer;
     for (;;) {
       const tabular::Row* row = TRY(reader.next());
@@ -105,27 +128,66 @@ class FileSurveyor {
     return {};
   }
 
-  void find_currency_column() {
+  void find_currencies() {
     std::size_t& column = columns_[SavedRow::kCurrency];
     for (const std::string_view name : kCurrencyColumns)
       if (rules_.amount.detects_currency_column && column == SIZE_MAX) column = header_.find(name).value_or(SIZE_MAX);
+    for (const std::size_t i : {SavedRow::kAmount, SavedRow::kDebit})
+      if (columns_[i] < header_.names.size()) read_currencies(header_.names[columns_[i]], false);
+  }
+
+  // Reads a header such as "Amount (USD)", or a title such as "Currency: USD", in which a label must come first.
+  void read_currencies(std::string_view original, bool needs_label) {
+    std::string buffer, text(clean_cell(original, buffer));
+    std::ranges::replace_if(text, [](char c) { return std::string_view("()[]/_,:|\n").contains(c); }, ' ');
+    bool is_expected = !needs_label;
+    for (const auto word : std::views::split(text, ' ')) {
+      if (word.empty()) continue;
+      const std::string_view codes = currencies_in_word(std::string_view(word));
+      if (is_expected && !codes.empty()) file_.currencies.emplace(codes);
+      is_expected = !needs_label || std::ranges::contains(kCurrencyColumns, column_key(std::string_view(word)));
+    }
+  }
+
+  // file_default_currency is for a file that states no currency, and must not overrule a column that does.
+  void check_default_currency(const tabular::Row& row) {
+    const AmountRule& rule = rules_.amount;
+    if (!rule.detects_currency_column || columns_[SavedRow::kCurrency] != SIZE_MAX) return;
+    for (std::size_t i = 0; i < row.cells.size() && !rule.file_default_currency.empty() && !has_other_currency_; ++i) {
+      const std::string_view text = trimmed(row.cells[i].text);
+      if (may_be_same_currency(currencies_in_word(text), rule.file_default_currency)) continue;
+      has_other_currency_ = true;
+      file_.caveats.doubts.push_back(fmt::format(
+          "row {} has {} in column ${}. Set [amount] file_currency to that column, or to none if it is not the "
+          "amount's currency.",
+          row.number, text, i + 1));
+    }
   }
 
   bool has_amount(const tabular::Row& row) const {
-    return has_number({.cells = {row.at(columns_[SavedRow::kAmount]), row.at(columns_[SavedRow::kDebit])}});
+    const auto is_amount = [&](std::size_t cell) {
+      const tabular::Cell value = row.at(columns_[cell]);
+      std::string buffer;
+      return has_digit(value) &&
+             (row.number != header_.row || FormatSurvey().add_number(clean_cell(value.text, buffer), 0));
+    };
+    return is_amount(SavedRow::kAmount) || is_amount(SavedRow::kDebit);
   }
 
   bool is_ignored(const tabular::Row& row) const {
     return rules_.file.ignored_rows && RE2::PartialMatch(row_text(row), *rules_.file.ignored_rows);
   }
 
-  // Only a rule can set a number aside. header_row is such a rule. So is footer_rows, unless the row is a complete
-  // payment, which suggests that the footer is missing.
+  // Only a rule can set a row with a digit aside. header_row is such a rule. So is footer_rows, unless the row is a
+  // complete payment, which suggests that the footer is missing.
   void check_unreconciled_row(const tabular::Row& row) {
     using enum SavedRow::Kind;
-    const bool is_stray = (saved_.kind == title && row.number < header_.row && !rules_.file.header_row) ||
-                          saved_.kind == remark || (saved_.kind == total && !has_amount(row));
-    if (is_stray && stray_row_ == 0 && has_number(row) && !is_ignored(row)) stray_row_ = row.number;
+    const bool is_above = saved_.kind == title && row.number < header_.row;
+    if (is_above) read_currencies(row_text(row), true);
+    if (saved_.kind == data && saved_.exclusion.empty()) check_default_currency(row);
+    const bool is_stray = (is_above && !rules_.file.header_row) || (saved_.kind == total && !has_amount(row));
+    if (is_stray && stray_row_ == 0 && std::ranges::any_of(row.cells, has_digit) && !is_ignored(row))
+      stray_row_ = row.number;
     if (rules_.file.footer_rows > 0 && saved_.kind == data && saved_.exclusion.empty() && has_amount(row) &&
         (rules_.time.file_column.empty() || is_date(saved_.cells[SavedRow::kTime])) && !is_ignored(row))
       last_payment_row_ = row.number;
@@ -220,17 +282,12 @@ class FileSurveyor {
       return malformed;
     const std::span cells(saved_.cells);
     if (header_.names.size() == 1) return data;
-    if (std::ranges::any_of(cells.first(SavedRow::kFee), has_text))
-      return cells.size() > SavedRow::kFirstField && std::ranges::none_of(cells.subspan(SavedRow::kTime), has_text)
-                 ? amount_only
-                 : data;
-    const std::string_view first = trimmed(row.at(0).text);
-    const bool is_prose =
-        !first.empty() && !is_digit(first[0]) && (first.find_first_of(" :#*") != first.npos || (first[0] & 0x80) != 0);
-    if (rules_.amount.file_column.empty() || first.empty() || std::ranges::count_if(row.cells, has_text) > 1)
-      return data;
-    if (is_ignored(row)) return title;
-    return is_prose || (has_number(row) && first.find_first_of(",;|\t") != first.npos) ? remark : data;
+    if (std::ranges::any_of(cells.first(SavedRow::kFee), has_text)) {
+      const bool has_only_amounts = std::ranges::none_of(cells.subspan(SavedRow::kTime), has_text);
+      return has_only_amounts && std::ranges::contains(rules_.file.total_labels, "") ? total : data;
+    }
+    if (rules_.amount.file_column.empty() || std::ranges::count_if(row.cells, has_text) > 1) return data;
+    return is_ignored(row) ? title : remark;
   }
 
   void note_unread_data() {
@@ -250,10 +307,6 @@ class FileSurveyor {
                       "ignore = a pattern "
                       "that matches the row.",
                       last_payment_row_));
-    if (file_.info.sheets.size() > 1 && rules_.file.sheets.empty() && rules_.file.read.sheet != "*")
-      file_.caveats.notes.push_back(
-          fmt::format("The workbook has {} sheets, and only \"{}\" was read. [file] sheet selects another.",
-                      file_.info.sheets.size(), printable(file_.info.sheet)));
   }
 
   void read_unit(const tabular::Row& row) {
@@ -299,7 +352,7 @@ class FileSurveyor {
   }
 
   void survey_row() {
-    if (saved_.kind != SavedRow::Kind::data && saved_.kind != SavedRow::Kind::amount_only && !is_balance_line()) return;
+    if (saved_.kind != SavedRow::Kind::data && !is_balance_line()) return;
     const auto& cells = saved_.cells;
     for (std::size_t i = 0; i <= SavedRow::kBalance; ++i) survey_number(cells[i], surveys_[SavedRow::kAmount]);
     if (is_balance_line()) return;
@@ -376,6 +429,7 @@ class FileSurveyor {
   std::optional<FilterSurvey> filters_;
   bool has_swallowed_rows_ = false;
   bool has_amount_in_header_ = false;
+  bool has_other_currency_ = false;
   std::uint64_t stray_row_ = 0;         // the first such row, or 0
   std::uint64_t last_payment_row_ = 0;  // These three are the last such row, or 0.
   std::uint64_t positive_debit_row_ = 0;

@@ -21,8 +21,7 @@ struct SavedRow {
     data,
     title,
     total,
-    amount_only,  // a total without a label, if it equals the sum
-    remark,       // a single cell of text, which is a footer if no data follows
+    remark,  // a single cell that is no amount
     malformed,
     opening_balance,
     closing_balance,
@@ -67,6 +66,8 @@ struct SurveyedFile {
   std::uint64_t footer_start = UINT64_MAX;  // the number of the first of the footer_rows
   std::uint64_t last_data_row = 0;
   std::vector<DecimalSeparator> separators;  // by cell
+  std::set<std::string> currencies;          // that the titles and the amount's header state
+  bool has_unstated_currency = false;        // set by read_file_records()
   DateFormat date_format = DateFormat::dmy;
   bool are_debits_negative = false;
   FieldSet has_intact_long_ids;

@@ -3,15 +3,12 @@
 #include "apps/reconcile/sides/filter_survey.hpp"
 
 #include "apps/reconcile/sides/returns.hpp"
-#include "apps/reconcile/sides/stray_numbers.hpp"
 #include "apps/reconcile/statements/statement_rows.hpp"
 
 namespace hanse::reconcile {
 namespace {
 
-bool is_ascii_text(std::string_view text) {
-  return std::ranges::all_of(text, [](unsigned char c) { return c < 0x80; });
-}
+constexpr std::size_t kListedValueCountMax = 10;
 
 // A batch's payments, and the payment that a reversal undoes, have the same value in these columns.
 bool is_shared_column(std::size_t column) {
@@ -28,13 +25,11 @@ constexpr FilterResult kNotBooked{.exclusion = "as not booked", .evidence = Evid
 
 }  // namespace
 
-FilterSurvey::FilterSurvey(const Rules& rules, const tabular::FileInfo& info, std::span<const std::size_t> columns,
-                           std::size_t header_size)
-    : rules_(rules), info_(info), columns_(columns), usual_sizes_{header_size} {
+FilterSurvey::FilterSurvey(const Rules& rules, const tabular::FileInfo& info, std::span<const std::size_t> columns)
+    : rules_(rules), info_(info), columns_(columns) {
   reads_booking_date_ = column_key(rules.time.file_column) != column_key("value_date");
   for (const Condition& condition : rules.file_conditions) {
     const bool is_required = condition.effect == Condition::Effect::require;
-    if (is_required) unseen_values_.insert(condition.values.begin(), condition.values.end());
     for (const std::string& column : condition.columns) {
       selects_status_ |= is_required && column_key(column) == "status";
       selects_reversals_ |= column_key(column) == "reversal";
@@ -79,66 +74,31 @@ void FilterSurvey::apply(const tabular::Row& row, SavedRow& saved) {
   else if (tabular::is_statement(info_.format) && saved.kind == SavedRow::Kind::data)
     result = apply_to_entry(row, result, saved.marks);
   saved.exclusion = result.exclusion;
-  if (columns_.empty() || (saved.kind != SavedRow::Kind::data && saved.kind != SavedRow::Kind::amount_only)) return;
-  check_evidence(row, result);
-  for (std::size_t i = 0; i < columns_.size() && !unseen_values_.empty(); ++i) {
-    const std::string value = fold_text(row.at(columns_[i]).text);
-    if (unseen_values_.erase(value) > 0 && !is_ascii_text(value)) has_seen_non_ascii_value_ = true;
-  }
-}
-
-void FilterSurvey::check_evidence(const tabular::Row& row, const FilterResult& result) {
-  const std::size_t size = row.cells.size();
+  if (saved.kind != SavedRow::Kind::data && saved.kind != SavedRow::Kind::remark) return;
   if (result.exclusion.empty()) {
-    usual_sizes_.insert(size);
     has_credit_marks_ |= result.sign_evidence == Evidence::read;
     if (result.sign_evidence == Evidence::none && unsigned_row_ == 0) unsigned_row_ = row.number;
-    return;
+  } else if (result.evidence != Evidence::named) {
+    std::set<std::string>& values = unlisted_.try_emplace(result.column, row.number).first->second.values;
+    if (values.size() < kListedValueCountMax)
+      values.insert(printable(excerpt(trimmed(row.at(columns_[result.column]).text))));
   }
-  has_excluded_rows_ = true;
-  if (result.evidence == Evidence::none && unread_.row == 0 && has_number(row))
-    unread_ = {row.number, std::string(result.column)};
-  // In CSV, a missing or an extra separator shifts the cells after it.
-  if (result.evidence == Evidence::read && info_.format == tabular::Format::csv && !usual_sizes_.contains(size) &&
-      !odd_rows_.contains(size) && has_number(row))
-    odd_rows_[size] = {row.number, std::string(result.column)};
 }
 
 void FilterSurvey::report(std::uint64_t footer_start, Caveats& caveats) const {
-  const auto add_doubt = [&](const Finding& finding, std::string_view cause, std::string_view rule) {
-    if (finding.row == 0 || finding.row >= footer_start) return;
-    caveats.doubts.push_back(
-        fmt::format("the filter on {} excludes row {}, but {}. To exclude it anyway, add {} to [file.except].",
-                    printable(finding.column), finding.row, cause, rule));
-  };
-  const std::string column = printable(unread_.column);
-  if (tabular::is_statement(info_.format))
-    add_doubt(unread_, "the value is empty, or the row is a batch",
-              fmt::format(R"(its type, batch = true or {} = "")", column));
-  else
-    add_doubt(unread_, "the cell is empty or an error; fill it in, or recalculate the workbook",
-              column + R"( = "" or the error's text)");
-  const auto odd = std::ranges::find_if(odd_rows_, [&](const auto& one) { return !usual_sizes_.contains(one.first); });
-  if (odd != odd_rows_.end())
-    add_doubt(odd->second, "the row has an unusual number of cells, so they may be shifted", "its value");
+  for (const auto& [column, finding] : unlisted_) {
+    if (finding.first_row >= footer_start) continue;
+    caveats.doubts.push_back(fmt::format(
+        R"(the filter on {0} excludes rows by values that the rules do not list, first in row {1}. If these rows are )"
+        R"(intact and need no counterpart, add {0} = "{2}" to [file.except].{3})",
+        printable(filter_columns(rules_.file_conditions)[column]), finding.first_row,
+        fmt::join(finding.values, R"(", ")"),
+        tabular::is_statement(info_.format) ? " For a batch, add its type or batch = true instead." : ""));
+  }
   if (unsigned_row_ > 0 && unsigned_row_ < footer_start && has_credit_marks_)
     caveats.doubts.push_back(fmt::format(
         "the sign of row {} is unknown, because its cell for file_negative_if is empty or an error. Correct the cell.",
         unsigned_row_));
-  report_unseen_values(caveats);
-}
-
-// A mistyped or garbled value of [file.only] would silently exclude rows.
-void FilterSurvey::report_unseen_values(Caveats& caveats) const {
-  if (unseen_values_.empty() || !has_excluded_rows_) return;
-  const std::string values = printable(excerpt(fmt::format("\"{}\"", fmt::join(unseen_values_, "\", \"")), 200));
-  const bool is_guessed =
-      !rules_.file.read.encoding && !tabular::is_workbook(info_.format) && info_.encoding >= tabular::Encoding::gb18030;
-  if (is_guessed && !has_seen_non_ascii_value_ && !std::ranges::all_of(unseen_values_, is_ascii_text))
-    caveats.doubts.push_back(
-        fmt::format("no row has {} from [file.only], and the encoding {} is a guess. Set [file] encoding.", values,
-                    name_of(info_.encoding)));
-  else caveats.notes.push_back(fmt::format("Rows were excluded, and no row has {} from [file.only].", values));
 }
 
 }  // namespace hanse::reconcile

@@ -8,10 +8,6 @@ namespace hanse::reconcile {
 namespace {
 
 constexpr std::size_t kHeaderSearchRows = 100;
-constexpr std::string_view kTotalLabels[] = {
-    "total", "totals", "subtotal",    "sub-total",     "sub total",  "grand total", "sum",
-    "summe", "gesamt", "gesamtsumme", "zwischensumme", "sous-total", "totale",      "totaal",
-    "合计",  "总计",   "小计",        "合計",          "總計",       "小計",        "汇总"};
 
 // The number of wanted names in the row, and then how much it looks like a header.
 using HeaderScore = std::pair<std::size_t, std::size_t>;
@@ -107,11 +103,9 @@ Result<Header> find_header(tabular::Reader& reader, const FileOptions& options,
 
 TotalLabel find_total_label(const tabular::Row& row, const FileOptions& options) {
   const auto first = std::ranges::find_if(row.cells, [](const auto& cell) { return !trimmed(cell.text).empty(); });
-  if (first == row.cells.end() || is_digit(first->text[0])) return TotalLabel::none;
+  if (first == row.cells.end() || options.total_labels.empty()) return TotalLabel::none;
   const std::string text = fold_text(first->text);
   TotalLabel best = TotalLabel::none;
-  for (const std::string_view label : kTotalLabels)
-    if (label[0] == text[0]) best = std::max(best, match_label(text, label));
   for (const std::string& label : options.total_labels)
     if (!label.empty()) best = std::max(best, match_label(text, label));
   return best;

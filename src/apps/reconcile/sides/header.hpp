@@ -16,7 +16,7 @@ struct Header {
   bool is_repeated_by(const tabular::Row& other) const;
 };
 
-// The usual names of a currency column, as column_key() returns them.
+// The names that mark a currency column, or the currency in a title, as column_key() returns them.
 constexpr std::string_view kCurrencyColumns[] = {"currency", "currencycode", "ccy", "währung",
                                                  "waehrung", "devise",       "币种"};
 

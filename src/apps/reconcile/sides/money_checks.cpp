@@ -2,49 +2,7 @@
 // Copyright the Hanse authors
 #include "apps/reconcile/sides/money_checks.hpp"
 
-#include <ranges>
-
-#include "apps/reconcile/values/text.hpp"
-#include "base/text_encoding.hpp"
-
 namespace hanse::reconcile {
-namespace {
-
-std::string common_codes(std::string_view first, std::string_view second) {
-  std::string common;
-  for (const auto code : std::views::split(first, ' '))
-    for (const auto other : std::views::split(second, ' '))
-      if (std::ranges::equal(code, other)) common.append(common.empty() ? "" : " ").append(code.begin(), code.end());
-  return common;
-}
-
-}  // namespace
-
-bool CurrencyCheck::is_expected(std::string_view currency) const {
-  return expected_.empty() || currency.empty() || currency == expected_ || !common_codes(currency, expected_).empty();
-}
-
-void CurrencyCheck::add(std::string_view currency) {
-  if (currency.empty() || currency == latest_ || !conflict_.empty()) return;
-  latest_ = currency;
-  const std::string common = common_.empty() ? latest_ : common_codes(common_, currency);
-  if (common.empty()) conflict_ = currency;
-  else common_ = common;
-}
-
-void CurrencyCheck::report(Caveats& caveats) const {
-  if (!expected_.empty() || common_.empty()) return;
-  const auto name = [](const std::string& codes) {
-    return (codes.contains(' ') ? "one of " : "") + printable(excerpt(codes));
-  };
-  if (conflict_.empty())
-    caveats.notes.push_back(fmt::format(
-        "The amounts are in {}. Set [amount] currency to the token's currency to check that.", name(common_)));
-  else
-    caveats.doubts.push_back(fmt::format(
-        "the file's amounts are in several currencies: {}, and {}. Set [amount] currency, and filter the other rows.",
-        name(common_), name(conflict_)));
-}
 
 void BalanceCheck::add_movement(std::uint64_t row, const Amount& amount, const std::optional<Amount>& balance) {
   const Amount before = movements_;

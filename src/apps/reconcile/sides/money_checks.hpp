@@ -1,29 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// Checks that a file's amounts are in one currency, and that they explain its balances.
+// Checks that a file's amounts explain its balances.
 #pragma once
 
 #include "apps/reconcile/accounts/statement.hpp"
 #include "apps/reconcile/rules.hpp"
 
 namespace hanse::reconcile {
-
-// A currency is a list of the codes that it can stand for, as currencies_in_amount() returns it.
-class CurrencyCheck {
- public:
-  explicit CurrencyCheck(std::string expected) : expected_(std::move(expected)) {}
-
-  bool is_expected(std::string_view currency) const;
-  // Call this for the rows that are compared, in all files of the run.
-  void add(std::string_view currency);
-  void report(Caveats& caveats) const;
-
- private:
-  std::string expected_;
-  std::string latest_;
-  std::string common_;    // the codes that fit all rows so far
-  std::string conflict_;  // the first currency that fits none of them
-};
 
 // Checks the balances of a table. Add its rows in their order, which may be oldest first or newest first.
 class BalanceCheck {

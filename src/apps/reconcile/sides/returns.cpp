@@ -26,10 +26,10 @@ bool Returns::has_key(Record record) const {
 }
 
 // A return is filed under the amount of its payment.
-void Returns::add(Record record, Role role, std::int64_t time_ms, std::string_view payload) {
+void Returns::add(Record record, Role role, std::int64_t time_ms, std::string_view payload, bool is_any_amount) {
   std::string_view amount = record.amount_text();
   const bool is_debit = consume(amount, "-") || record.has(kSignDropped);
-  std::uint64_t key = stable_hash(amount, is_debit != (role >= Role::marked_return) ? 1 : 0);
+  std::uint64_t key = stable_hash(is_any_amount ? "any" : amount, is_debit != (role >= Role::marked_return) ? 1 : 0);
   for (const std::size_t field : key_fields_) key = stable_hash(record.value(field), key);
   item_.clear();
   pack(item_, key);
@@ -48,8 +48,12 @@ void Returns::add_payment(Record record, TimeSpan booked, bool is_filtered_out, 
   if (!has_filters_ || record.amount_text().empty() || record.amount_text() == "0") return;
   add(record, is_filtered_out ? Role::excluded : Role::compared, booked.first_ms);
   // With [balance], the closing balance shows whether the money is still there.
-  if (is_filtered_out && is_in_period && rules_.file.checks_returns && !rules_.balance && has_key(record))
-    add(record, Role::possible_return, booked.last_ms, record.bytes());
+  if (!rules_.file.checks_returns || rules_.balance || !has_key(record)) return;
+  if (!is_filtered_out) add(record, Role::compared, 0, {}, true);
+  if (!is_filtered_out || !is_in_period) return;
+  // Some state files know their payments only by the exact amount.
+  for (const bool is_any_amount : {false, true})
+    add(record, Role::possible_return, booked.last_ms, record.bytes(), is_any_amount);
 }
 
 void Returns::add_return(Record record, TimeSpan booked, bool is_excluded_alone) {
@@ -85,7 +89,7 @@ Result<void> Returns::finish(const RecordVisitor& visit, Caveats& caveats) {
     if (role == Role::possible_return && is_compared && !std::exchange(has_doubt, true)) {
       const Record record(item);
       caveats.doubts.push_back(fmt::format(
-          "a filter excludes row {}{}{}, which has the keys and the opposite amount of a compared row, so it may be a "
+          "a filter excludes row {}{}{}, which has the keys and the opposite sign of a compared row, so it may be a "
           "return. Add a [balance] rule, compare both directions, or set [file] check_returns = false.",
           record.position(), record.origin().empty() ? "" : " of ", printable(record.origin())));
     }

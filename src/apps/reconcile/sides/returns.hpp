@@ -2,6 +2,7 @@
 // Copyright the Hanse authors
 // Keeps a return or reversal with the payment that it undoes, whatever the filters say about its own cells. Two rows
 // belong together if their amounts are opposite, their key fields are equal, and the return is not the earlier one.
+// Fees can reduce a return, so any excluded row in the opposite direction of a compared one raises a doubt.
 #pragma once
 
 #include "apps/reconcile/ledger.hpp"
@@ -36,7 +37,7 @@ class Returns {
   enum class Role : std::uint8_t { compared, excluded, marked_return, possible_return };
 
   bool has_key(Record record) const;
-  void add(Record record, Role role, std::int64_t time_ms, std::string_view payload = {});
+  void add(Record record, Role role, std::int64_t time_ms, std::string_view payload = {}, bool is_any_amount = false);
 
   const Rules& rules_;
   std::vector<std::size_t> key_fields_;  // of the first match rule that has any

@@ -24,14 +24,14 @@ inline std::uint64_t repeat_key(Record record, std::string_view exclusion) {
 // What is known about the value by which a condition selects a row.
 enum class Evidence : std::uint8_t {
   none,   // The cell is empty or an error.
-  read,   // The cell has a value that the condition does not list.
-  named,  // The condition lists the value.
+  read,   // The cell has a value that the rules do not list.
+  named,  // The rules list the value, or it is a number or a day outside a range.
 };
 
 struct FilterResult {
   std::string_view exclusion;
   Evidence evidence = Evidence::none;  // of the best reason to exclude the row
-  std::string_view column;             // of that reason
+  std::size_t column = 0;              // of that reason, as an index into filter_columns()
   bool is_negative = false;
   bool is_unbooked = false;
   Evidence sign_evidence = Evidence::named;
@@ -55,6 +55,7 @@ bool is_error_cell(const tabular::Cell& cell);
 FilterResult apply_filters(const std::vector<Condition>& conditions, const Rules& rules, const auto& cell_of) {
   FilterResult result;
   std::size_t column = 0;
+  std::vector<std::string_view> listed_columns;  // whose values [file.others] lists
   for (const Condition& condition : conditions) {
     const bool is_list = condition.test == Condition::Test::equals;
     bool is_true = false, has_value = false, has_error = false;
@@ -68,7 +69,13 @@ FilterResult apply_filters(const std::vector<Condition>& conditions, const Rules
     }
     Evidence evidence = has_value && !has_error ? Evidence::read : Evidence::none;
     if (is_true && (is_list || (condition.pattern && !has_error))) evidence = Evidence::named;
-    if (condition.effect == Condition::Effect::make_negative) {
+    const bool is_range = !is_list && !condition.pattern;
+    if (condition.effect <= Condition::Effect::exclude && evidence == Evidence::read &&
+        (is_range || std::ranges::contains(listed_columns, condition.columns[0])))
+      evidence = Evidence::named;
+    if (condition.effect == Condition::Effect::list_others) {
+      if (is_true && evidence == Evidence::named) listed_columns.push_back(condition.columns[0]);
+    } else if (condition.effect == Condition::Effect::make_negative) {
       result.is_negative = is_true;
       result.sign_evidence = evidence;
     } else if (condition.effect == Condition::Effect::mark_unbooked) {
@@ -76,7 +83,7 @@ FilterResult apply_filters(const std::vector<Condition>& conditions, const Rules
     } else if (is_true == (condition.effect == Condition::Effect::exclude) && evidence >= result.evidence) {
       result.exclusion = condition.exclusion;
       result.evidence = evidence;
-      result.column = condition.columns[0];
+      result.column = column - condition.columns.size();
     }
   }
   return result;

@@ -6,6 +6,7 @@
 
 #include <charconv>
 #include <cmath>
+#include <ranges>
 
 #include "apps/reconcile/values/text.hpp"
 #include "base/text_encoding.hpp"
@@ -136,11 +137,23 @@ std::string currencies_in_cell(std::string_view text) {
   std::string code(text);
   for (char& c : code)
     if (c >= 'a' && c <= 'z') c = static_cast<char>(c - 'a' + 'A');
-  if (is_currency_code(code) && code != "RMB") return code;
-  for (const auto& [symbol, codes] : kCurrencySymbols)
-    if (text == symbol) return std::string(codes);
+  if (const std::string_view codes = currencies_in_word(text); !codes.empty()) return std::string(codes);
   std::erase(code, ' ');
   return code;
+}
+
+std::string_view currencies_in_word(std::string_view word) {
+  if (is_currency_code(word) && word != "RMB") return word;
+  for (const auto& [symbol, codes] : kCurrencySymbols)
+    if (word == symbol) return codes;
+  return {};
+}
+
+bool may_be_same_currency(std::string_view first, std::string_view second) {
+  if (first.empty() || second.empty() || first == second) return true;
+  auto others = std::views::split(second, ' ');
+  auto codes = std::views::split(first, ' ');
+  return std::ranges::find_first_of(codes, others, std::ranges::equal) != codes.end();
 }
 
 std::optional<Amount> parse_workbook_number(std::string_view text) {

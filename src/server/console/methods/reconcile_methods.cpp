@@ -103,7 +103,7 @@ Result<std::string> given_rules(const Call& call) {
   return text;
 }
 
-Result<CheckedRules> checked_rules(const Call& call, const std::vector<Upload>& lookups) {
+Result<std::string> checked_rules(const Call& call, const std::vector<Upload>& lookups) {
   std::set<std::string> names;
   for (const Upload& lookup : lookups)
     if (!names.insert(lookup.name).second)
@@ -124,10 +124,10 @@ Result<ReconcileJob> start_job_with_upload(const Call& call, std::size_t other_b
 }
 
 // Users know their files by name, so an error omits the directory.
-Result<Json> run_with_rules(const Call& call, const ReconcileJob& job, const CheckedRules& rules,
+Result<Json> run_with_rules(const Call& call, const ReconcileJob& job, const std::string& rules,
                             std::vector<std::string> arguments) {
   arguments.insert(arguments.begin(), kRulesDirectory + kRulesName);
-  TRY(job.write(arguments.front(), rules.text));
+  TRY(job.write(arguments.front(), rules));
   auto output = job.run(arguments, call.stop);
   if (const std::size_t start = output ? std::string::npos : output.error().text.find(kRulesDirectory);
       start != std::string::npos)
@@ -215,8 +215,9 @@ Result<Json> reconcile_upload(const Call& call) {
   arguments.emplace_back("--report=report.jsonl");
   for (const char* format : kReportFormats) arguments.push_back(fmt::format("--report=report.{}", format));
   if (call.arguments.flag("differences_only")) arguments.emplace_back("--differences-only");
-  Json result{{"rules", rules.text}, {"is_currency_checked", rules.has_currency}};
+  Json result{{"rules", rules}};
   result["summary"] = TRY(run_with_rules(call, job, rules, std::move(arguments)));
+  result["is_currency_checked"] = result["summary"].value("is_currency_checked", false);
   result["reports"] = TRY(read_reports(job));
   result["differences"] = TRY(read_differences(job, result["summary"].value("differences", std::size_t{0})));
   return result;
