@@ -129,7 +129,7 @@ decimals = 2
     const verdict = page.locator('[data-verdict]');
     await verdict.waitFor();
     for (const text of texts) await see(verdict, text);
-    assert.equal(await verdict.getAttribute('class'), `note stack ${tone}`, await verdict.innerText());
+    assert((await verdict.getAttribute('class')).split(' ').includes(tone), await verdict.innerText());
   }
   await go(page, 'group0/reconcile');
   await choose(page, 'Rules from', 'file');
@@ -139,14 +139,14 @@ decimals = 2
   await see(page, 'needs the lookup table 客户.csv');
   await upload('Lookup tables', saved('客户.csv', `IBAN,Address\n${PAYER_IBAN},${accounts[0].address}\n`));
   await see(page, 'Lookup tables: 客户.csv');
-  await expectVerdict('warning', 'Differences: 0', 'The currency was not checked');
+  await expectVerdict('error', /Differences: [1-9]/); // The token's symbol is EUR.
 
   await type(page, 'Or paste the rules', `${rules}currency = EUR\n`);
   assert.equal(await page.locator('[data-verdict]').count(), 0, 'a result does not outlive its rules');
   await expectVerdict('error', /Differences: [1-9]/);
   await upload('Business file', [statement(2, 'EUR', 0, 500), statement(4, 'EUR', 70, 65)]);
   await see(page, 'day 4.sta');
-  await expectVerdict('error', 'Differences: 0', /^\s*In doubt/);
+  await expectVerdict('warning', 'Differences: 0', /^\s*Not checked/);
   await upload('Business file', [statement(1, 'EUR', 0, 0), statement(2, 'EUR', 0, 500)]);
   await see(page, 'day 1.sta');
   await expectVerdict('good', /^\s*Differences: 0\s*$/);
@@ -154,7 +154,7 @@ decimals = 2
   assert.match(await page.getByRole('group', { name: 'Bridge' }).innerText(), /Opening balance\s+0[^]*matched\s+1\s+500\s+1\s+500[^]*Closing balance\s+500/);
   await see(page.getByRole('group', { name: 'Accounts' }), 'DE02120300000000202051');
   await type(page, 'Or paste the rules', `${rules}currency = EUR\n[balance]\ntoken = ${address}\noffset = 1\n[accepted]\n0123 = known`);
-  await expectVerdict('error');
+  await expectVerdict('warning');
   await see(page.locator('[data-balance] .bad'), '-1');
   await look(page, 'reconcile-bridge');
 

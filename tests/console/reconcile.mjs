@@ -22,6 +22,17 @@ const SOURCE = `contract Bank {
   }
 }`;
 
+const TOKEN = `contract Euro {
+  string public constant symbol = "EUR";
+  uint8 public constant decimals = 2;
+  event Transfer(address indexed from, address indexed to, uint256 amount);
+  constructor() {
+    emit Transfer(address(1), msg.sender, 10000);
+    emit Transfer(msg.sender, address(2), 2500);
+    emit Transfer(address(1), address(2), 900);
+  }
+}`;
+
 async function download(page, button) {
   const [file] = await Promise.all([page.waitForEvent('download'), press(page, button)]);
   return readFileSync(await file.path());
@@ -37,7 +48,7 @@ async function useReconciliation(page, { url, web3, folder }) {
   await type(page, 'Token decimals', '2');
   await type(page, 'Token address', bank.target);
   await press(page, 'Reconcile');
-  for (const text of ['Differences: 2', 'The currency was not checked', 'Completeness was not checked']) await see(page.locator('[data-verdict]'), text);
+  for (const text of ['Differences: 2', "the currency of the ledger's amounts is unknown", 'the currency of row 2 is unknown', 'Completeness was not checked']) await see(page.locator('[data-verdict]'), text);
   await type(page, 'Token currency', 'EUR');
 
   await choose(page, 'Compare with', 'payments');
@@ -70,6 +81,46 @@ async function useReconciliation(page, { url, web3, folder }) {
   assert(!readdirSync(`${folder}/console`).includes('reconcile'), 'the job directory is deleted');
 }
 
+async function reconcileStatement(page, { url, web3 }) {
+  const wallet = walletAt(web3), euro = await deploy(wallet, compile(TOKEN).Euro), hash = euro.deploymentTransaction().hash;
+  const today = new Date().toISOString().slice(0, 10);
+  let count = 0;
+  async function upload(currency, { day = today, debit = '-25.00' } = {}) {
+    const name = `statement${++count}.csv`, rows = [['100.00', 'C'], [debit, 'D']].map(cells => [day, hash, ...cells, currency]);
+    await page.getByLabel('Business file').setInputFiles(saved(name, ['Date,Hash,Amount,Type,Transaction Currency', ...rows].join('\n')));
+    await see(page, `${name} · Rows`);
+  }
+  async function expectVerdict(name, text = 'Differences') {
+    await press(page, 'Reconcile');
+    await see(page.locator('[data-verdict]'), text);
+    assert.equal(await page.locator('[data-verdict]').getAttribute('data-verdict'), name, await page.locator('[data-verdict]').innerText());
+  }
+  await page.goto(`${url}/#/group0/reconcile`);
+  await upload('USD');
+  const columns = { 'Key 1 in the file': 'Hash', 'Key 1 on the chain': 'transaction_hash', 'Amount in the file': 'Amount', 'Amount on the chain': 'amount', 'Time in the file': 'Date' };
+  for (const [label, column] of Object.entries(columns)) await choose(page, label, column);
+  const texts = { 'Token decimals': '2', 'Token address': euro.target, 'Statement of account': wallet.address, 'Time zone': 'UTC' };
+  for (const [label, text] of Object.entries(texts)) await type(page, label, text);
+  await expectVerdict('incomplete', 'the currency of row 2 is unknown');
+  await choose(page, 'Currency in the file', 'Transaction Currency');
+  await expectVerdict('failed');
+  await type(page, 'Token currency', 'USD');
+  await press(page, 'Reconcile');
+  await see(page, 'has the symbol EUR');
+  await type(page, 'Token currency', 'EUR');
+  await upload('EUR');
+  await expectVerdict('passed');
+  assert.match(await page.getByRole('group', { name: 'Bridge' }).innerText(), /Net movement\s+75\s+75/);
+  await look(page, 'reconcile-statement');
+  await upload('EUR', { day: '2025-06-30' });
+  await expectVerdict('failed');
+  await upload('EUR', { debit: '25.00' });
+  await expectVerdict('failed');
+  await choose(page, 'Column that marks debits', 'Type');
+  await type(page, 'Debit mark', 'D');
+  await expectVerdict('passed');
+}
+
 async function checkLimits({ url, web3 }) {
   const refusal = async (given, headers) => (await ask(url, 'reconcile', { name: 'a.csv', file: '61', rules: [], ...given }, headers)).answer.error.text;
   for (const rule of [['source', 'url', web3], ['reconcile', 'state', 'x'], ['chain', 'export', 'x'], ['contract.a', 'abi', 'x'], ['token.a', 'auditor_keys', 'x'], ['field.a]\n[b', 'file', 'x']])
@@ -99,6 +150,7 @@ async function useExports(page, { web3 }) {
 export const run = () => withDev(node => withBrowser(async newTab => {
   const page = await newTab();
   await useReconciliation(page, node);
+  await reconcileStatement(await newTab(), node);
   await useExports(page, node);
   await checkLimits(node);
 }));

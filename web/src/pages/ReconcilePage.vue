@@ -26,16 +26,17 @@ import { t } from '../text/language';
 import { NButton } from '../ui';
 
 const upload = shallowRef<Upload>(),
-  table = shallowRef<LedgerTable>(),
-  result = shallowRef<Reconciliation>(),
-  action = useAction();
+  table = shallowRef<LedgerTable>();
 const mode = ref('form'),
   usesForm = computed(() => mode.value === 'form'),
   rulesText = ref(''),
   lookups = shallowRef<NamedFile[]>([]);
 const emptyKey = (): Record<string, string> => ({ file: '', chain: '', normalize: '' });
 const keys = reactive([emptyKey()]);
-const amount = reactive({ file: '', chain: '', decimals: '', decimal_separator: '', currency: '' });
+const amount = reactive({ file: '', chain: '', decimals: '', decimal_separator: '', balance: '' });
+const currency = reactive({ currency: '', file_currency: '', file_default_currency: '' });
+const signs = reactive({ sign: '', debit: '', type: '', debitMark: '' });
+const layout = reactive({ total_labels: '', footer_rows: '' });
 const time = reactive({ file: '', date_format: '' });
 const match = reactive({ amount_tolerance: '', time_tolerance: '' });
 const options = reactive({ from: '', to: '', from_block: '', to_block: '', differences_only: 'false' });
@@ -65,6 +66,11 @@ const choices = computed(() => {
       ['ymd', '2026/01/31'],
       ['excel', t('Excel day number', 'Excel 日期序号')],
     ],
+    sign: [
+      ['', t('As in the file', '与文件一致')],
+      ['reverse', t('Reversed: debits are the transfers', '取反：借方即转账')],
+      ['ignore', t('Ignored', '忽略')],
+    ],
     report: [
       ['false', t('All rows', '全部行')],
       ['true', t('Differences only', '仅差异')],
@@ -72,13 +78,27 @@ const choices = computed(() => {
   };
 });
 
+function amountRules(): Rule[] {
+  const { sign, debit, type, debitMark } = signs;
+  if (!type !== !debitMark.trim())
+    throw new Error(t('Set both the debit mark and its column.', '请同时填写借方标记及其所在列。'));
+  return section('amount', {
+    ...amount,
+    ...currency,
+    ...(debit && { file: '', credit: amount.file, debit }),
+    sign,
+    file_negative_if: type && `${type} = ${debitMark}`,
+  });
+}
+
 function matchingRules(): Rule[] {
   const used = keys.filter(key => key.file || key.chain);
   if (!used.length) throw new Error(t('Choose the columns of at least one key.', '请至少选择一组匹配键。'));
   return [
     ...section('reconcile', { time_zone: zone.value }),
     ...used.flatMap((key, i) => section(`field.key${i + 1}`, key)),
-    ...section('amount', amount),
+    ...section('file', layout),
+    ...amountRules(),
     ...section('time', time),
     ...section('match.keys', { keys: used.map((_, i) => `key${i + 1}`).join(', '), ...match }),
   ];
@@ -90,26 +110,25 @@ function rulesArguments(given: Upload): Arguments {
   return { rules_file: rulesText.value, lookups: lookups.value.length ? lookups.value : undefined };
 }
 
-// A result is shown only with the input that led to it.
-let inputVersion = 0;
-watch([upload, table, mode, rulesText, lookups, keys, amount, time, match, options, zone], () => {
-  inputVersion++;
-  result.value = undefined;
-});
-
+const action = useAction<Reconciliation>([
+  upload,
+  table,
+  mode,
+  rulesText,
+  lookups,
+  zone,
+  () => JSON.stringify([keys, amount, currency, signs, layout, time, match, options]),
+]);
 const run = (given: Upload): Promise<void> =>
-  action.run(async () => {
-    result.value = undefined;
-    const version = inputVersion,
-      [[name, file], ...more] = given.files;
-    const answer = await callGroup<Reconciliation>('reconcile', {
+  action.run(() => {
+    const [[name, file], ...more] = given.files;
+    return callGroup<Reconciliation>('reconcile', {
       name,
       file,
       more_files: more.length ? more : undefined,
       ...rulesArguments(given),
       ...options,
     });
-    if (version === inputVersion) result.value = answer;
   });
 
 watch(
@@ -173,13 +192,46 @@ watch(
             :choices="choices.number" />
           <TextField v-model="amount.decimals" :label="t('Token decimals', '代币精度')" hint="0" />
           <TextField
-            v-model="amount.currency"
-            :label="t('Token currency', '代币币种')"
-            :hint="t('Such as EUR', '如 CNY')" />
-          <TextField
             v-model="match.amount_tolerance"
             :label="t('Amount tolerance', '金额容差')"
             :hint="t('0.01 or 0.5%', '0.01 或 0.5%')" />
+        </div>
+        <div class="row fields">
+          <TextField
+            v-model="currency.currency"
+            :label="t('Token currency', '代币币种')"
+            :hint="t('Its symbol, or none', '代币符号，或 none')" />
+          <ChoiceField
+            v-model="currency.file_currency"
+            :label="t('Currency in the file', '文件币种列')"
+            :choices="[choices.number[0], ...choices.file.slice(1)]" />
+          <TextField
+            v-model="currency.file_default_currency"
+            :label="t('Currency if the file has none', '文件未注明时的币种')"
+            :hint="t('Such as EUR', '如 CNY')" />
+          <ChoiceField
+            v-model="amount.balance"
+            :label="t('Balance in the file', '文件余额列')"
+            :choices="choices.file" />
+        </div>
+        <div class="row fields">
+          <ChoiceField v-model="signs.sign" :label="t('Signs', '正负号')" :choices="choices.sign" />
+          <ChoiceField
+            v-model="signs.debit"
+            :label="t('Separate debit column', '单独的借方列')"
+            :choices="choices.file" />
+          <ChoiceField
+            v-model="signs.type"
+            :label="t('Column that marks debits', '借贷标记列')"
+            :choices="choices.file" />
+          <TextField v-model="signs.debitMark" :label="t('Debit mark', '借方标记')" :hint="t('Such as D', '如 借')" />
+        </div>
+        <div class="row fields">
+          <TextField
+            v-model="layout.total_labels"
+            :label="t('Label of total rows', '合计行标签')"
+            :hint="t('Such as Total', '如 合计')" />
+          <TextField v-model="layout.footer_rows" :label="t('Footer rows', '表尾行数')" hint="0" />
         </div>
         <div class="row fields">
           <ChoiceField v-model="time.file" :label="t('Time in the file', '文件时间列')" :choices="choices.file" />
@@ -188,7 +240,7 @@ watch(
           <TextField
             v-model="match.time_tolerance"
             :label="t('Time tolerance', '时间容差')"
-            :hint="t('5m or 3d', '5m 或 3d')" />
+            :hint="t('0s, or 5m, 3d, any', '0s，或 5m、3d、any')" />
         </div>
       </template>
       <div class="row fields">
@@ -206,6 +258,6 @@ watch(
       </div>
       <ErrorNote :error="action.error" />
     </form>
-    <ResultPanel v-if="result" :result="result" />
+    <ResultPanel v-if="action.value" :result="action.value" />
   </div>
 </template>

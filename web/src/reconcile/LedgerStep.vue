@@ -36,7 +36,8 @@ const kind = ref('transfers'),
   abi = ref(''),
   event = ref(''),
   action = useAction();
-const filter = reactive({ token_address: '', from_address: '', to_address: '' });
+const filter = reactive({ token_address: '', from_address: '', to_address: '' }),
+  account = ref('');
 const events = shallowRef<{ tables: Table[]; rules: Rule[] }>();
 
 function declared(parameters: Parameter[] = []): string {
@@ -69,16 +70,26 @@ const loadEvents = (): Promise<void> =>
     event.value = events.value.tables[0]?.name ?? '';
   });
 
+// An account's statement has both directions, and what the account sends is negative.
+function accountRules(): Rule[] {
+  const own = account.value.trim();
+  return [
+    ...section('chain.only', { 'from_address | to_address': own }),
+    ...section('amount', { chain_negative_if: own && `from_address = ${own}` }),
+  ];
+}
+
 function paymentTable(): LedgerTable | undefined {
   const { token_address: token, ...parties } = filter;
   if (!token.trim()) return undefined;
   const source: Rule[] = [...section('token.token', { address: token }), ['chain', 'table', 'token_payments']];
-  return { columns: PAYMENT_COLUMNS, rules: [...source, ...section('chain.only', parties)] };
+  return { columns: PAYMENT_COLUMNS, rules: [...source, ...section('chain.only', parties), ...accountRules()] };
 }
 
 watchEffect(() => {
   const chosen = events.value?.tables.find(one => one.name === event.value);
-  if (kind.value === 'transfers') emit('choose', { columns: TRANSFER_COLUMNS, rules: section('chain.only', filter) });
+  if (kind.value === 'transfers')
+    emit('choose', { columns: TRANSFER_COLUMNS, rules: [...section('chain.only', filter), ...accountRules()] });
   else if (kind.value === 'payments') emit('choose', paymentTable());
   else
     emit(
@@ -108,6 +119,10 @@ watchEffect(() => {
           v-model="filter.token_address"
           :label="t('Token address', '代币地址')"
           :hint="kind === 'payments' ? '0x…' : t('Any', '不限')" />
+        <TextField
+          v-model="account"
+          :label="t('Statement of account', '对账账户')"
+          :hint="t('Its payments out are negative', '转出记为负数')" />
         <TextField v-model="filter.from_address" :label="t('Sender', '发送方')" :hint="t('Any', '不限')" />
         <TextField v-model="filter.to_address" :label="t('Recipient', '接收方')" :hint="t('Any', '不限')" />
       </template>

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
 // The JSON of `hanse reconcile` (docs/reference/reconcile-rules.md), and what the steps of the page pass on.
+import type { Verdict } from '../api/types';
 import { readBytes } from '../text/files';
 import { t } from '../text/language';
 
@@ -28,9 +29,8 @@ interface Total {
   sum: string;
 }
 export interface Reconciliation {
-  summary: {
+  summary: Verdict & {
     differences: number;
-    doubts: number;
     notes: string[];
     is_completeness_checked: boolean;
     bridge: { line: string; kind: string; file: Total | null; chain: Total | null }[];
@@ -47,7 +47,6 @@ export interface Reconciliation {
   };
   differences: Record<string, string>[];
   rules: string;
-  is_currency_checked: boolean;
   reports: Record<string, string>;
 }
 
