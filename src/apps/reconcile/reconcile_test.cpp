@@ -201,8 +201,7 @@ TEST_F(Reconcile, SumsGroups) {
 
 TEST_F(Reconcile, DoesNotChooseBetweenDifferentCandidates) {
   ledger.payments = {{"A", "100", "2026-01-01T10:00Z"}, {"B", "100", "2026-01-01T15:00Z"}};
-  columns = "[field.ref]\nchain=reference\n[amount]\nfile=Amount\nchain=cents\ndecimals=2\n";
-  match = "[time]\nfile=At\n[match.loose]\nkeys=amount,date\n";
+  match += "[time]\nfile=At\n[match.loose]\nkeys=amount,date\n";
   const std::string csv = "Ref,Amount,At\nX,1,2026-01-01 15:03\n";
   EXPECT_EQ(run(csv), "ambiguous 1:2");
   EXPECT_EQ(run(csv, "ambiguous=pair"), "only_on_chain 0:1, matched 1:1");
