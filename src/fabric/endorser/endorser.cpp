@@ -96,6 +96,29 @@ Result<void> check_init(const Invocation& invocation) {
   return is_init ? invocation.simulation->put(key, definition.version) : Result<void>();
 }
 
+// The other system chaincodes serve blocks and the configuration, and check their own negative answers.
+bool reads_latest_state(const Invocation& invocation) {
+  if (invocation.chaincode != kLifecycle) return !is_system_chaincode(invocation.chaincode);
+  return !invocation.input.args.empty() && !invocation.input.args.front().contains("Install");
+}
+
+bool is_endorsed_write(const Result<ProposalResponse>& response) {
+  if (!response || !response->endorsement || response->response.status >= kErrorThreshold) return false;
+  const auto action = decode_committed<ChaincodeAction>(decode_committed<ResponsePayload>(response->payload).action);
+  const auto has_writes = [](const auto& set) { return !set.writes.empty() || !set.metadata_writes.empty(); };
+  for (const NamespaceSet& one : decode_committed<ReadWriteSet>(action.results).namespaces) {
+    if (has_writes(decode_committed<KeySet>(one.set))) return true;
+    for (const CollectionSet& collection : one.collections)
+      if (has_writes(decode_committed<HashedSet>(collection.set))) return true;
+  }
+  return false;
+}
+
+GrpcCode grpc_code_of(Code code) {
+  if (code == Code::not_current) return GrpcCode::unavailable;
+  return code == Code::rate_limited ? GrpcCode::resource_exhausted : GrpcCode::unknown;
+}
+
 }  // namespace
 
 Endorser::Endorser(Peer& peer)
@@ -105,28 +128,24 @@ Endorser::Endorser(Peer& peer)
 
 net::GrpcMethods Endorser::methods() {
   return {{kProcessProposal, with_decoded<SignedProposal>([this](const GrpcStreamPtr& stream, SignedProposal proposal) {
-             serve(stream, std::move(proposal), 0);
+             serve(stream, {std::move(proposal)});
            })},
           {kEndorseAtHeight, net::with_request([this](const GrpcStreamPtr& stream, const std::string& request) {
-             auto asked = decode<ProposalAtHeight>(request).value_or(ProposalAtHeight());
-             serve(stream, std::move(asked.proposal), asked.height);
+             serve(stream, decode<ProposalAtHeight>(request).value_or(ProposalAtHeight()));
            })}};
 }
 
-void Endorser::serve(const GrpcStreamPtr& stream, SignedProposal proposal, std::uint64_t height) {
-  auto opened = open_proposal(std::move(proposal));
+void Endorser::serve(const GrpcStreamPtr& stream, ProposalAtHeight request) {
+  auto opened = open_proposal(std::move(request.proposal));
   if (!opened) return stream->finish({GrpcCode::unknown, opened.error().text});
-  process(std::make_shared<const OpenedProposal>(std::move(*opened)), height,
+  process(std::make_shared<const OpenedProposal>(std::move(*opened)), request.height, request.only_evaluates,
           [stream](const Result<ProposalResponse>& response) {
             if (response) net::answer(*stream, encode(*response));
-            else
-              stream->finish(
-                  {response.error().code == Code::rate_limited ? GrpcCode::resource_exhausted : GrpcCode::unknown,
-                   response.error().text});
+            else stream->finish({grpc_code_of(response.error().code), response.error().text});
           });
 }
 
-void Endorser::process(const ProposalPtr& proposal, std::uint64_t height, Endorsed then) {
+void Endorser::process(const ProposalPtr& proposal, std::uint64_t height, bool only_evaluates, Endorsed then) {
   const ServiceContext& service = peer_.context().service;
   const std::string& channel_id = proposal->channel.channel_id;
   received_.add();
@@ -157,20 +176,40 @@ void Endorser::process(const ProposalPtr& proposal, std::uint64_t height, Endors
   const SignedProposal& sent = proposal->signed_proposal;
   service.signatures.check(
       msps, proposal->signer.creator, {sent.proposal}, sent.signature,
-      [this, proposal, channel, config, &msps, height, name = std::move(*name),
+      [this, proposal, channel, config, &msps, height, only_evaluates, name = std::move(*name),
        then = std::move(counted)](const IdentityPtr& creator) mutable {
         if (const auto good = check_creator(*proposal, msps, creator, peer_.context().service); !good)
           return then(pass(good));
         Invocation invocation{{}, nullptr, proposal, creator, std::move(name), *proposal->spec->input};
         if (!channel) return run(std::move(invocation), std::move(then));
-        channel->when_current(
-            height, [this, channel, invocation = std::move(invocation), then = std::move(then)]() mutable {
-              invocation.channel = channel->state();
-              if (const auto good = check_in_channel(invocation); !good) return then(pass(good));
-              invocation.simulation = std::make_shared<Simulation>(invocation.channel.view, invocation.tx_id());
-              run(std::move(invocation), std::move(then));
-            });
+        channel->when_current(height, [this, channel, only_evaluates, invocation = std::move(invocation),
+                                       then = std::move(then)]() mutable {
+          simulate(*channel, std::move(invocation), only_evaluates, std::move(then));
+        });
       });
+}
+
+void Endorser::simulate(PeerChannel& channel, Invocation invocation, bool only_evaluates, Endorsed then) {
+  invocation.channel = channel.state();
+  if (const auto good = check_in_channel(invocation); !good) {
+    then(pass(good));
+    return;
+  }
+  if (const auto current = channel.check_current(); !current)
+    then = [this, &channel, invocation, only_evaluates, stale = current.error(), was_starting = channel.is_starting(),
+            reply = std::move(then)](Result<ProposalResponse> response) mutable {
+      if (reads_latest_state(invocation) && (only_evaluates || !is_endorsed_write(response)))
+        response = std::unexpected(stale);
+      if (response || response.error().code != Code::not_current || !was_starting) {
+        reply(std::move(response));
+        return;
+      }
+      channel.when_started([this, &channel, invocation, only_evaluates, reply = std::move(reply)]() mutable {
+        simulate(channel, std::move(invocation), only_evaluates, std::move(reply));
+      });
+    };
+  invocation.simulation = std::make_shared<Simulation>(invocation.channel.view, invocation.tx_id());
+  run(std::move(invocation), std::move(then));
 }
 
 void Endorser::run(Invocation invocation, Endorsed then) {
@@ -186,6 +225,10 @@ void Endorser::run(Invocation invocation, Endorsed then) {
            if (completion) return endorse(own, std::move(*completion), std::move(then));
            const Code code = completion.error().code;
            const std::string& text = completion.error().text;
+           if (code == Code::not_current) {
+             then(pass(completion));
+             return;
+           }
            then(failure(fmt::format("error in simulation: {}: {}",
                                     code == Code::execution_failed ? "transaction returned with failure"
                                                                    : "failed to execute transaction " + own.tx_id(),
@@ -220,10 +263,20 @@ void Endorser::invoke_for(const Invocation& caller, const std::string& target, C
       slash == target.npos || slash + 1 == target.size() ? caller.channel.config->id : target.substr(slash + 1);
   Invocation callee{caller.channel, caller.simulation, caller.proposal, caller.creator, name, std::move(input), true};
   if (channel_id != caller.channel.config->id) {
-    const PeerChannel* other = peer_.find(channel_id);
+    PeerChannel* const other = peer_.find(channel_id);
     if (!other)
       return completed(
           fail(Code::not_found, "Failed to get policy manager for channel [{:.300}]", printable(channel_id)));
+    if (other->is_starting()) {
+      other->when_started([this, caller, target, input = callee.input, completed = std::move(completed)]() mutable {
+        invoke_for(caller, target, std::move(input), std::move(completed));
+      });
+      return;
+    }
+    if (const auto current = other->check_current(); !current) {  // Validation does not check these reads.
+      completed(pass(current));
+      return;
+    }
     callee.channel = other->state();
     callee.simulation = std::make_shared<Simulation>(callee.channel.view, caller.tx_id());
     callee.creator = callee.channel.config->msps->identify(caller.creator->serialized).value_or(nullptr);

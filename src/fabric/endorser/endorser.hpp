@@ -1,6 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
 // The endorser checks a proposal, simulates it on the latest state and signs the result. Use it only on the loop.
+//
+// A peer that is not current still endorses writes, because validation rejects them if their reads are outdated.
+// Nothing checks the result of a query or a chaincode's error, so the peer returns not_current instead of those.
 #pragma once
 #include "fabric/peer/peer.hpp"
 
@@ -13,15 +16,19 @@ inline constexpr const char* kEndorseAtHeight = "/hanse.Peer/Endorse";
 struct ProposalAtHeight {
   SignedProposal proposal;
   std::uint64_t height = 0;
-  static void fields(auto& self, auto&& field) { field(1, self.proposal), field(2, self.height); }
+  bool only_evaluates = false;
+  static void fields(auto& self, auto&& field) {
+    field(1, self.proposal), field(2, self.height);
+    field(3, self.only_evaluates);
+  }
 };
 
 using ProposalPtr = std::shared_ptr<const OpenedProposal>;  // The gateway and each invocation share ownership.
 
 class Endorser {
  public:
-  // Receives an error if the proposal is rejected before simulation, or if the peer cannot sign. Any other failure is a
-  // response with status 500.
+  // Receives an error if the proposal is rejected before simulation, or if the peer is not current or cannot sign. Any
+  // other failure is a response with status 500.
   using Endorsed = std::move_only_function<void(Result<ProposalResponse>)>;
 
   explicit Endorser(Peer& peer);
@@ -29,12 +36,13 @@ class Endorser {
   net::GrpcMethods methods();
   std::size_t running_count() const { return running_count_; }
   // Waits briefly for `height`, then simulates and signs. May call `then` before it returns.
-  void process(const ProposalPtr& proposal, std::uint64_t height, Endorsed then);
+  void process(const ProposalPtr& proposal, std::uint64_t height, bool only_evaluates, Endorsed then);
   // Runs a call from one chaincode to `target`, which is "name" or "name/channel".
   void invoke_for(const Invocation& caller, const std::string& target, ChaincodeInput input, Completed completed);
 
  private:
-  void serve(const GrpcStreamPtr& stream, SignedProposal proposal, std::uint64_t height);
+  void serve(const GrpcStreamPtr& stream, ProposalAtHeight request);
+  void simulate(PeerChannel& channel, Invocation invocation, bool only_evaluates, Endorsed then);
   void run(Invocation invocation, Endorsed then);
   void invoke(Invocation invocation, Completed completed);
   void endorse(const Invocation& invocation, Completion completion, Endorsed then);

@@ -13,6 +13,14 @@
 namespace hanse::fabric {
 namespace {
 
+// It confirms that block 0 is the latest.
+struct IdleOrderer final : BlockSource {
+  ConfigPtr config() const override { return nullptr; }
+  std::uint64_t height() const override { return 1; }
+  Result<std::string> block(std::uint64_t /*number*/) const override { return fail(Code::not_found, "no block"); }
+  HeadReport head_report() const override { return {1, 0}; }
+};
+
 // A peer of the organisation A that has joined the channel.
 class Endorsements : public testing::Test {
  protected:
@@ -51,7 +59,7 @@ class Endorsements : public testing::Test {
     std::promise<Result<ProposalResponse>> promise;
     auto future = promise.get_future();
     loop_.run_and_wait([&] {
-      endorser_.process(proposal, 0, [done = std::move(promise)](Result<ProposalResponse> response) mutable {
+      endorser_.process(proposal, 0, false, [done = std::move(promise)](Result<ProposalResponse> response) mutable {
         done.set_value(std::move(response));
       });
     });
@@ -78,7 +86,7 @@ class Endorsements : public testing::Test {
               directory_.path().string(),
               "",
               {},
-              [](const std::string&) { return SourcePtr(); }},
+              [orderer = std::make_shared<IdleOrderer>()](const std::string&) { return orderer; }},
              Msp::from(network_.plan.peers[0].msp).value()};
   Endorser endorser_{peer_};
 };

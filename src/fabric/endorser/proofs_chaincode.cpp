@@ -45,7 +45,10 @@ Result<std::string> signed_statement(const Peer& peer, const PeerChannel& channe
   if (channel.first_block() > 0 && !channel.block(0))
     return fail(Code::not_supported, "channel proofs require block 0, which this peer lacks: it joined by snapshot");
   const auto location = RowReader(*channel.state().view).find_tx(tx_id);
-  if (!location) return fail(Code::not_found, "transaction not found on this peer");
+  if (!location) {
+    TRY(channel.check_current());
+    return fail(Code::not_found, "transaction not found on this peer");
+  }
   const auto outcome = TRY(channel.outcome(location->version.block));
   const auto bytes = TRY(channel.block(location->version.block));
   const auto genesis = TRY(channel.block(0));

@@ -18,6 +18,7 @@ std::unexpected<Error> reject(fmt::format_string<Args...> text, Args&&... args) 
 Result<std::string> transaction_by_id(const PeerChannel& channel, const std::string& id, bool wants_block) {
   const auto found = channel.find_tx(id);
   const std::optional<TxLocation> location = found.value_or(std::nullopt);
+  if (found && !location) TRY(channel.check_current());
   Result<std::string> bytes = fail(Code::not_found, "no such transaction ID [{}] in index", id);
   if (!found) bytes = pass(found);
   else if (location) bytes = channel.block(location->version.block);
@@ -37,10 +38,12 @@ Result<std::string> block_by(const PeerChannel& channel, const std::string& func
   if (function == "GetBlockByHash") {
     if (const auto found = RowReader(*channel.state().view).row<Version>(row_key(RowTag::block_number, key)))
       return channel.block(found->block);
+    TRY(channel.check_current());
     return reject("Failed to get block hash {}, error no such block hash [{}] in index", key, to_hex(as_bytes(key)));
   }
   const auto number = number_in(key, 0, ~0ull);
   if (!number) return reject("Failed to parse block number with error '{}' is not a number", key);
+  if (*number >= channel.height()) TRY(channel.check_current());
   const auto block = channel.block(*number == ~0ull ? channel.height() - 1 : *number);
   return block ? block : reject("Failed to get block number {}, error {}", *number, block.error().text);
 }
@@ -178,6 +181,10 @@ void invoke_system_chaincode(Peer& peer, const Invocation& invocation, Completed
   const bool is_lifecycle = invocation.chaincode == kLifecycle;
   auto respond = [is_lifecycle, completed = std::move(completed)](Result<std::string> result) mutable {
     if (result) return completed(Completion{{kOk, "", std::move(*result)}});
+    if (result.error().code == Code::not_current) {
+      completed(pass(result));
+      return;
+    }
     completed(Completion{
         {is_lifecycle && result.error().code == Code::not_found ? 404 : kFailed, std::move(result.error().text)}});
   };

@@ -31,7 +31,8 @@ using PeerResponse = std::expected<ProposalResponse, Planner::PeerError>;
 PeerResponse from_local_peer(Result<ProposalResponse> response) {
   if (response) return std::move(*response);
   const Error& error = response.error();
-  const bool may_be_own_fault = error.code == Code::timeout || error.code == Code::rate_limited;
+  const bool may_be_own_fault =
+      error.code == Code::timeout || error.code == Code::rate_limited || error.code == Code::not_current;
   return std::unexpected(Planner::PeerError{may_be_own_fault ? GrpcCode::unavailable : GrpcCode::failed_precondition,
                                             error.text, !may_be_own_fault});
 }
@@ -57,6 +58,7 @@ class PlannerHost : public std::enable_shared_from_this<PlannerHost> {
         stream_(std::move(stream)),
         proposal_(std::move(proposal)),
         rotation_(rotation),
+        only_evaluates_(request.only_evaluates),
         planner_(std::move(request)) {}
 
   // Gives the planner the local peer, then the peers that are in sync, then the others.
@@ -93,16 +95,18 @@ class PlannerHost : public std::enable_shared_from_this<PlannerHost> {
   void perform(const Planner::SendProposal& send) {
     if (const auto [client, runs_fabric] = clients_.at(send.address); client) {
       const SignedProposal& proposal = proposal_->signed_proposal;
-      client->call(runs_fabric ? kProcessProposal : kEndorseAtHeight,
-                   runs_fabric ? encode(proposal) : encode(ProposalAtHeight{proposal, channel_.height()}),
-                   endorsement_timeout(context_.chaincodes),
-                   [self = shared_from_this(), peer = send.peer](const net::GrpcAnswer& answer) {
-                     self->step(Planner::Responded{peer, from_remote_peer(answer)});
-                   });
+      client->call(
+          runs_fabric ? kProcessProposal : kEndorseAtHeight,
+          runs_fabric ? encode(proposal) : encode(ProposalAtHeight{proposal, channel_.height(), only_evaluates_}),
+          endorsement_timeout(context_.chaincodes),
+          [self = shared_from_this(), peer = send.peer](const net::GrpcAnswer& answer) {
+            self->step(Planner::Responded{peer, from_remote_peer(answer)});
+          });
     } else {
-      endorser_.process(proposal_, 0, [self = shared_from_this(), peer = send.peer](Result<ProposalResponse> response) {
-        self->step(Planner::Responded{peer, from_local_peer(std::move(response))});
-      });
+      endorser_.process(proposal_, 0, only_evaluates_,
+                        [self = shared_from_this(), peer = send.peer](Result<ProposalResponse> response) {
+                          self->step(Planner::Responded{peer, from_local_peer(std::move(response))});
+                        });
     }
     step(Planner::ProposalSent{});
   }
@@ -136,6 +140,7 @@ class PlannerHost : public std::enable_shared_from_this<PlannerHost> {
   const GrpcStreamPtr stream_;
   const ProposalPtr proposal_;
   const std::size_t rotation_;
+  const bool only_evaluates_;
   Planner planner_;
   std::map<std::string, Client> clients_;  // By address.
 };

@@ -220,6 +220,7 @@ void OrderedChannel::tick() {
   }
   const TimeMs now_ms = clock_.now(steady_ms, context_.runtime.wall_ms());
   consenter_->on_tick(now_ms, clock_.overshoot());
+  ticked_ms_ = steady_ms;
   submit_recovery_envelope(steady_ms);
   flush_submissions();
 }
@@ -277,6 +278,14 @@ Result<std::string> OrderedChannel::block(std::uint64_t number) const {
 
 Result<Block> OrderedChannel::opened_block(std::uint64_t number) const {
   return number < height() ? consenter_->opened_block(number) : BlockSource::opened_block(number);
+}
+
+// The consenters confirm each other's heads as the sealers of a group do, so half of four suffice.
+HeadReport OrderedChannel::head_report() const {
+  if (!consenter_ || joined_config_) return {height()};
+  const group::HeadAge age = consenter_->status().head_age.after(context_.runtime.steady_ms() - ticked_ms_);
+  if (!age.is_current()) return {height()};
+  return {height(), static_cast<std::uint64_t>(std::max<TimeMs>(*age.trusted_ms, 0))};
 }
 
 bool OrderedChannel::has_heard(const NodeId& consenter) const {

@@ -53,6 +53,7 @@ class OrderedChannel final : public BlockSource, public std::enable_shared_from_
   std::uint64_t height() const override { return consenter_ ? consenter_->height() : 0; }
   Result<std::string> block(std::uint64_t number) const override;
   Result<Block> opened_block(std::uint64_t number) const override;
+  HeadReport head_report() const override;
   // Returns true if the consenter has sent a message recently. A connection alone does not show that it is alive.
   bool has_heard(const NodeId& consenter) const;
   OrderingStatus status() const;
@@ -113,7 +114,7 @@ class OrderedChannel final : public BlockSource, public std::enable_shared_from_
   std::vector<std::weak_ptr<net::GrpcStream>> incoming_;
   std::string failure_;
   bool is_disk_failing_ = false;  // Meaningful only while the database is closed.
-  TimeMs due_ms_ = 0, had_quorum_ms_ = 0;
+  TimeMs due_ms_ = 0, had_quorum_ms_ = 0, ticked_ms_ = 0;
   bool has_reached_quorum_ = false;  // since the consenter started
   bool is_shutting_down_ = false;
   bool awaits_standby_ = false;

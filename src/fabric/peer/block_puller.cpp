@@ -107,6 +107,41 @@ void BlockPuller::tick(std::uint64_t recent_height) {
   follow_election();
   if (!own_ && !stream_) choose_source();
   pull();
+  track_head();
+}
+
+// A peer without any source accepts the reports of all peers, because it would fetch a new block from any of them.
+// Fabric's peers report only a height, which counts only while this peer has never reached an orderer.
+void BlockPuller::track_head() {
+  const TimeMs now_ms = context_.runtime.steady_ms();
+  if (const SourcePtr own = context_.own_orderer(state_.config->id))
+    head_.add(Confirmation::of(own->head_report(), now_ms));
+  if (orderer_link() == OrdererLink::none) {
+    for (const RemotePeer& one : discovery_.alive()) {
+      if (source_peer_ && source_peer_->fingerprint != one.identity->fingerprint) continue;
+      if (one.confirmation) head_.add(*one.confirmation);
+      else if (!head_.has_reached_orderer() && one.status.height >= next_) head_.add({one.status.height, now_ms});
+    }
+  }
+  const HeadTracker::Ledger ledger{state_.view->head.height, next_, orderer_link() == OrdererLink::remote};
+  if (stream_ && head_.misses_blocks(ledger, now_ms) && now_ms - heard_ms_ > kWithheldAfterMs)
+    drop_source("another orderer has newer blocks");
+  if (const auto probe = head_.next_probe(ledger, now_ms)) probe_orderer(*probe);
+}
+
+void BlockPuller::probe_orderer(const HeadTracker::Probe& probe) {
+  const ChannelConfig& config = *state_.config;
+  std::vector<std::string> addresses;
+  for (const Organisation& one : config.orderers) addresses.append_range(one.addresses);
+  if (addresses.empty()) return;
+  const auto client =
+      context_.dialer.client(addresses[probe.orderer % addresses.size()], config.tls_authorities(config.orderers));
+  if (!client) return;
+  const Envelope seek = seek_envelope(context_.signer, config.id, context_.dialer.certificate_hash(), probe.seek);
+  (*client)->call(kOrdererDeliver, encode(seek), std::chrono::milliseconds(kHeaderWithinMs),
+                  [this, probe](const net::GrpcAnswer& answer) {
+                    if (answer) head_.on_response(probe, *answer);
+                  });
 }
 
 void BlockPuller::choose_source() {

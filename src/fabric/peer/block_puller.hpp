@@ -4,6 +4,7 @@
 // the channel's orderers, else from other peers. It switches to the next source if one fails, sends an invalid block,
 // or withholds blocks that other peers have. It first requests a remote source's newest header, which shows that the
 // source works even if the channel is idle. Fabric's BFT orderers are also asked for their heights, in turn.
+// The reports of the source and of the orderers go to a HeadTracker.
 #pragma once
 #include "fabric/peer/discovery.hpp"
 #include "fabric/peer/fork_detector.hpp"
@@ -23,6 +24,7 @@ class BlockPuller {
         forks_(forks),
         log_(std::move(log)),
         next_(state.view->head.height),
+        head_(context.runtime.steady_ms()),
         from_orderers_(received_counter("orderer")),
         from_peers_(received_counter("peer")) {}
 
@@ -38,12 +40,15 @@ class BlockPuller {
   // Returns false until a source works, and again after all sources have failed.
   bool is_served() const { return is_served_; }
   OrdererLink orderer_link() const;
+  const HeadTracker& head() const { return head_; }
 
  private:
   Counter& received_counter(const char* source) const;
   std::optional<RemotePeer> find_leader() const;
   void follow_election();
   void check_for_withholding();
+  void track_head();
+  void probe_orderer(const HeadTracker::Probe& probe);
   void choose_source();
   void connect(const RemotePeer& source);  // An orderer has only an address.
   void on_newest_header(std::uint64_t newest);
@@ -64,6 +69,7 @@ class BlockPuller {
   GrpcStreamPtr stream_;
   std::string source_, problem_;
   std::uint64_t next_, requested_up_to_ = 0;
+  HeadTracker head_;
   std::size_t rotation_ = 0;       // Selects the source. 0 is the local orderer.
   std::size_t failure_count_ = 0;  // Counts the sources that have failed in a row.
   TimeMs heard_ms_ = 0;

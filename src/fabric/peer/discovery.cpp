@@ -87,9 +87,9 @@ void PeerDiscovery::probe_all(std::function<void()> then) {
 
 void PeerDiscovery::probe(const std::string& address, Contact& contact, const std::function<void()>& then) {
   if (contact.is_self || (!then && contact.pending_count > 0)) return then ? then() : void();
-  const auto end = [this, address, then](const IdentityPtr& peer, const std::string& status,
-                                         const std::string& problem) {
-    on_probe_result(address, peer, status, problem);
+  const auto end = [this, address, then, sent_ms = context_.runtime.steady_ms()](
+                       const IdentityPtr& peer, const std::string& status, const std::string& problem) {
+    on_probe_result(address, peer, status, problem, sent_ms);
     if (then) then();
   };
   ++contact.pending_count;
@@ -112,7 +112,7 @@ void PeerDiscovery::probe(const std::string& address, Contact& contact, const st
 }
 
 void PeerDiscovery::on_probe_result(const std::string& address, const IdentityPtr& peer, std::string_view status,
-                                    const std::string& problem) {
+                                    const std::string& problem, TimeMs sent_ms) {
   Contact& contact = contacts_.at(address);
   const PeerStatus reported = decode<PeerStatus>(status).value_or(PeerStatus());
   --contact.pending_count;
@@ -126,6 +126,9 @@ void PeerDiscovery::on_probe_result(const std::string& address, const IdentityPt
   contact.problem = peer ? "" : problem;
   contact.remote.identity = is_there ? peer : nullptr;
   contact.remote.status = reported;
+  // A peer of release 0.4.0 says only whether it has an orderer.
+  const HeadReport assumed = reported.orderer_link == OrdererLink::none ? HeadReport() : HeadReport{reported.height, 0};
+  contact.remote.confirmation = Confirmation::of(reported.head.value_or(assumed), sent_ms);
   if (peer) learn(reported.address);
   learn(internal);
   for (const std::string& other : std::span(reported.others).first(std::min(reported.others.size(), kOthersMax)))

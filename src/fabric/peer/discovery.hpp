@@ -13,6 +13,7 @@
 #include <set>
 
 #include "fabric/lifecycle/definitions.hpp"
+#include "fabric/peer/head_tracker.hpp"
 #include "fabric/peer/peer_context.hpp"
 
 namespace hanse::fabric {
@@ -33,6 +34,7 @@ struct PeerStatus {
   OrdererLink orderer_link = OrdererLink::none;
   std::string internal_address = {};  // Sent only to peers of the sender's organisation.
   bool reads_as_couchdb = false;
+  std::optional<HeadReport> head = {};
   static void fields(auto& self, auto&& field) {
     field(1, self.address), field(2, self.height), field(3, self.chaincodes), field(4, self.others);
     field(5, self.waits);
@@ -40,6 +42,7 @@ struct PeerStatus {
     field(7, self.orderer_link);
     field(8, self.internal_address);
     field(9, self.reads_as_couchdb);
+    field(10, self.head);
     field(15, self.commit_hash);
   }
 };
@@ -50,6 +53,7 @@ struct RemotePeer {
   ClientPtr client;
   std::string gossip_id = {};  // The PKI-ID of a peer that runs Fabric. Empty for a Hanse peer.
   bool is_internal = false;    // True if other organisations must not learn of it.
+  std::optional<Confirmation> confirmation = {};  // From its last response. A request may have waited in a buffer.
 
   bool runs_fabric() const { return !gossip_id.empty(); }
 };
@@ -88,7 +92,7 @@ class PeerDiscovery {
   void refresh_fabric_peers();
   void probe(const std::string& address, Contact& contact, const std::function<void()>& then = {});
   void on_probe_result(const std::string& address, const IdentityPtr& peer, std::string_view status,
-                       const std::string& problem);
+                       const std::string& problem, TimeMs sent_ms);
 
   PeerContext& context_;
   const ChannelState& state_;

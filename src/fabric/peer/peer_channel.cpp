@@ -51,6 +51,10 @@ PeerChannel::PeerChannel(PeerContext& context, ChannelState state)
           "hanse_channel_diverged_peers",
           "Other peers of a Fabric channel whose validation codes or commit hash differ from this peer's.",
           {{"channel", state_.config->id}})),
+      current_gauge_(context.service.metrics.gauge(
+          "hanse_channel_is_current",
+          "1 if this peer's source of blocks has confirmed its latest block of a Fabric channel.",
+          {{"channel", state_.config->id}})),
       forks_([this](std::uint64_t number) { return own_summary(number); }),
       discovery_(context, state_, log_, [this] { return status(); }),
       committer_(state_, context.msp_id(), context.follows_couchdb, context.service.signatures.cache(), context.runtime,
@@ -180,6 +184,9 @@ void PeerChannel::on_packages_changed() {
 void PeerChannel::tick() {
   if (!is_halted()) puller_.tick(earlier_height());
   release_waiting();
+  current_gauge_.set(head_report().is_current() ? 1 : 0);
+  if (!is_starting())
+    for (auto& then : std::exchange(awaiting_start_, {})) then();
   if (++tick_count_ % kTicksPerProbe == 0) {
     heights_ = {heights_[1], heights_[2], height()};
     check_for_fork();
@@ -187,6 +194,13 @@ void PeerChannel::tick() {
     std::erase_if(status_streams_, [](const auto& one) { return !one.second->is_open(); });
   }
   if (tick_count_ % kTicksPerReconciliation == 0) private_data_.reconcile();
+}
+
+Result<void> PeerChannel::check_current() const {
+  if (head_report().is_current()) return {};
+  return fail(Code::not_current,
+              "this peer is not current on channel {}: it cannot confirm that block {} is the latest; use another peer",
+              state_.config->id, height() - 1);
 }
 
 void PeerChannel::when_current(std::uint64_t wanted, std::move_only_function<void()> then) {
@@ -252,6 +266,7 @@ PeerStatus PeerChannel::status() const {
   PeerStatus own{.address = context_.address, .height = height(), .protocol_version = kProtocolVersion};
   own.orderer_link = puller_.orderer_link();
   own.reads_as_couchdb = context_.reads_as_couchdb(*state_.config);
+  own.head = head_report();
   own.commit_hash = state_.view->head.commit_hash;
   if (is_halted()) return own;  // Gateways do not choose a peer that has no chaincodes.
   for (const auto& [name, definition] : state_.definitions->chaincodes)
@@ -279,6 +294,10 @@ std::vector<port::Problem> PeerChannel::problems() const {
   if (!store_problem_.empty())
     all.push_back({ProblemKind::disk_failing, Severity::error, "cannot commit blocks: " + store_problem_,
                    "free up disk space or check the disk; the peer retries every second"});
+  if (!head_report().is_current() && !is_starting() && !is_halted())
+    all.push_back({ProblemKind::behind, Severity::error,
+                   "not current: its source of blocks has not confirmed its latest block, so it rejects queries",
+                   "wait for it to catch up, or check the channel's orderers and this node's connections to them"});
   if (!puller_.problem().empty())
     all.push_back({ProblemKind::behind, Severity::warning, puller_.problem(),
                    "the peer is trying other sources; if this persists, check the channel's orderers"});

@@ -23,6 +23,14 @@ class PeerChannel final : public BlockSource {
   std::uint64_t height() const override { return state_.view->head.height; }
   std::uint64_t first_block() const override { return state_.view->first_block; }
   Result<std::string> block(std::uint64_t number) const override;
+  HeadReport head_report() const override { return puller_.head().report(height(), context_.runtime.steady_ms()); }
+  bool may_deny_blocks() const override { return head_report().is_current(); }
+  // Fails with not_current if the channel may have later blocks (head_tracker.hpp). Every query at the latest state
+  // and every negative answer must pass this check.
+  Result<void> check_current() const;
+  bool is_starting() const { return puller_.head().is_starting(height(), context_.runtime.steady_ms()); }
+  // Calls `then` on a later tick, once is_starting() is false.
+  void when_started(std::move_only_function<void()> then) { awaiting_start_.push_back(std::move(then)); }
   Result<OutcomePtr> outcome(std::uint64_t number) const;
   // Returns nothing for an unknown ID. Fails for a transaction that precedes the peer's snapshot.
   Result<std::optional<TxLocation>> find_tx(const std::string& tx_id) const;
@@ -69,12 +77,14 @@ class PeerChannel final : public BlockSource {
   ChannelState state_;
   std::deque<OutcomePtr> recent_;
   std::vector<Waiting> waiting_;
+  std::vector<std::move_only_function<void()>> awaiting_start_;
   std::unordered_multimap<std::string, GrpcStreamPtr> status_streams_;
   std::string store_problem_, halt_reason_;
   std::size_t tick_count_ = 0;
   std::array<std::uint64_t, 3> heights_{};
   Gauge& height_gauge_;
   Gauge& diverged_gauge_;
+  Gauge& current_gauge_;
   std::map<ValidationCode, Counter*> transaction_counters_;
   ForkDetector forks_;
   std::optional<ReferencePeer> reference_;

@@ -136,7 +136,8 @@ std::uint64_t median_height(const PeerChannel& channel) {
 std::string why_not_ready(const Roles& roles, const std::string& channel_id, std::span<const Problem> problems) {
   std::string lines;
   for (const Problem& one : problems)
-    if (one.severity >= Severity::error || one.kind == ProblemKind::votes_lost) lines += printable(one.text) + '\n';
+    if ((one.severity >= Severity::error && one.kind != ProblemKind::behind) || one.kind == ProblemKind::votes_lost)
+      lines += printable(one.text) + '\n';
   if (!lines.empty()) return lines;
   const auto add = [&](std::string_view role, std::string_view text) {
     lines += fmt::format("channel {}, {}: {}\n", channel_id, role, text);
@@ -153,6 +154,7 @@ std::string why_not_ready(const Roles& roles, const std::string& channel_id, std
     if (known > channel.height() + kInSyncBlocks)
       add("peer", fmt::format("catching up, {} of {} blocks", channel.height(), known));
     if (!ordered && !channel.is_served()) add("peer", "no orderer is delivering blocks");
+    if (!channel.head_report().is_current()) add("peer", "not current: its latest block is not confirmed");
   }
   return lines;
 }

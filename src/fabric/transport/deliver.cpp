@@ -56,10 +56,18 @@ class Delivery : public std::enable_shared_from_this<Delivery> {
   }
 
  private:
+  void send(const DeliverResponse& response) {
+    std::string message = encode(response);
+    if (reports_head_) message += encode(HeadExtension{source_->head_report()});
+    stream_->send(std::move(message));
+  }
+
+  void end_without_block() { end(source_->may_deny_blocks() ? Status::not_found : Status::service_unavailable); }
+
   void end(Status status) {
-    stream_->send(encode(DeliverResponse{status}));
+    send({status});
     if (status != Status::success) return stream_->finish();
-    is_busy_ = is_admitted_ = false;
+    is_busy_ = is_admitted_ = reports_head_ = false;
     begin_next();
   }
 
@@ -108,7 +116,12 @@ class Delivery : public std::enable_shared_from_this<Delivery> {
     const std::uint64_t height = source_->height();
     const auto first = number_of(*seek_.start, 0), last = number_of(*seek_.stop, first.value_or(0));
     if (first && (!last || *last < *first)) return end(Status::bad_request);
-    if (!first || *first > height || *first < source_->first_block()) return end(Status::not_found);
+    reports_head_ = seek_.headers_only && seek_.fails_if_not_ready;
+    if (!first || *first < source_->first_block()) return end(Status::not_found);
+    if (*first > height) {
+      end_without_block();
+      return;
+    }
     next_ = *first;
     last_ = *last;
     is_admitted_ = true;
@@ -148,7 +161,7 @@ class Delivery : public std::enable_shared_from_this<Delivery> {
   bool send_next() {
     if (!is_admitted_ || !authorise_reader()) return false;
     if (next_ >= source_->height()) {
-      if (seek_.fails_if_not_ready) end(Status::not_found);
+      if (seek_.fails_if_not_ready) end_without_block();
       return false;
     }
     const auto response = rules_.render ? rules_.render(*source_, next_, signer_) : whole_block();
@@ -161,7 +174,7 @@ class Delivery : public std::enable_shared_from_this<Delivery> {
       end(Status::internal_server_error);
       return false;
     }
-    stream_->send(encode(*response));
+    send(*response);
     if (next_++ == last_) end(Status::success);
     return true;
   }
@@ -176,7 +189,7 @@ class Delivery : public std::enable_shared_from_this<Delivery> {
   IdentityPtr signer_;
   ConfigPtr authorised_by_;
   std::uint64_t next_ = 0, last_ = 0;
-  bool is_busy_ = false, is_admitted_ = false, has_all_ = false;
+  bool is_busy_ = false, is_admitted_ = false, has_all_ = false, reports_head_ = false;
 };
 
 }  // namespace

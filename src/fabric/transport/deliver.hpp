@@ -3,6 +3,7 @@
 // The Deliver service streams blocks from the database at the client's pace. A slow client delays no other client, and
 // uses at most one block plus 1 MiB of memory.
 #pragma once
+#include "fabric/transport/head_report.hpp"
 #include "fabric/transport/transport.hpp"
 
 namespace hanse::fabric {
@@ -19,6 +20,9 @@ class BlockSource {
   virtual std::uint64_t first_block() const { return 0; }  // Earlier blocks are not available.
   virtual Result<std::string> block(std::uint64_t number) const = 0;
   virtual Result<Block> opened_block(std::uint64_t number) const;
+  virtual HeadReport head_report() const = 0;
+  // Returns false if Deliver must not say that a later block does not exist.
+  virtual bool may_deny_blocks() const { return true; }
 
   // Calls `wake` after each new block, until it returns false.
   void follow(std::function<bool()> wake);

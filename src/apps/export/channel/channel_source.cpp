@@ -45,13 +45,17 @@ class ChannelSource final : public Source {
       return fail(Code::not_found, "peer {} does not have block 0; use a peer that did not join from a snapshot",
                   options_.peer);
     const SourceBlock genesis = TRY(identify_block(std::move(delivery.blocks.front())));
-    return LedgerInfo{.kind = LedgerKind::channel, .name = options_.channel, .genesis = genesis.hash, .head = head_};
+    return LedgerInfo{.kind = LedgerKind::channel,
+                      .name = options_.channel,
+                      .genesis = genesis.hash,
+                      .head = head_,
+                      .head_state = head_state_};
   }
 
   Result<BlockPage> read(const ReadOptions& options) override {
     if (options.first > head_ && options.wait.count() > 0) TRY(wait_for(options.first, options.wait));
     TRY(refresh_head());
-    BlockPage page{.head = head_};
+    BlockPage page{.head = head_, .head_state = head_state_};
     const BlockNumber last = std::min({options.last, head_, options.first + kPageBlocksMax - 1});
     if (last < options.first) return page;
     auto delivery =
@@ -69,11 +73,17 @@ class ChannelSource final : public Source {
 
  private:
   Result<void> refresh_head() {
-    const auto delivery = TRY(client_->fetch(fabric::seek_newest_header(), false, kDeliverTimeout));
+    fabric::SeekInfo seek = fabric::seek_newest_header();
+    seek.fails_if_not_ready = true;  // A Hanse peer then adds its report.
+    const auto delivery = TRY(client_->fetch(seek, false, kDeliverTimeout));
     if (delivery.blocks.empty())
       return fail(Code::group_not_found, "peer {} has not joined channel {}", options_.peer, options_.channel);
     const auto newest = TRY(fabric::decode<fabric::Block>(as_text(delivery.blocks.front().encoded)));
     head_ = static_cast<BlockNumber>(newest.header.number);
+    head_state_ = HeadState::unknown;
+    if (!delivery.head) return {};
+    head_ = std::max(head_, static_cast<BlockNumber>(delivery.head->height - 1));
+    head_state_ = delivery.head->is_current() ? HeadState::current : HeadState::stale;
     return {};
   }
 
@@ -91,6 +101,7 @@ class ChannelSource final : public Source {
   const ChannelSourceOptions options_;
   const std::unique_ptr<DeliverClient> client_;
   BlockNumber head_ = 0;
+  HeadState head_state_ = HeadState::unknown;
 };
 
 }  // namespace

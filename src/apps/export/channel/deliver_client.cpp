@@ -55,6 +55,8 @@ Result<Delivery> DeliverClient::fetch(const fabric::SeekInfo& seek, bool with_pr
   Delivery delivery;
   for (const std::string& message : messages) {
     auto response = TRY(fabric::decode<fabric::DeliverResponse>(message));
+    if (seek.fails_if_not_ready && !delivery.head)
+      delivery.head = TRY(fabric::decode<fabric::HeadExtension>(message)).head;
     if (response.block) {
       delivery.blocks.push_back({to_bytes(*response.block), {}});
     } else if (auto& both = response.with_private_data) {

@@ -11,6 +11,7 @@ namespace hanse::exporter {
 struct Delivery {
   std::vector<ChannelBlock> blocks;
   bool is_not_found = false;  // The peer lacks the channel or a requested block.
+  std::optional<fabric::HeadReport> head = {};
 };
 
 class DeliverClient {

@@ -53,6 +53,10 @@ export class MockOrderer {
     const numberOf = position => position.specified?.number ?? (position.newest ? this.blocks.length - 1 : 0);
     for await (const request of stream) {
       const seek = decode(orderer.SeekInfo, openEnvelope(decode(common.Envelope, request)).data), last = numberOf(seek.stop);
+      if (seek.behavior === orderer.SeekInfo.SeekBehavior.FAIL_IF_NOT_READY && last >= this.blocks.length) {
+        stream.write(encode(orderer.DeliverResponse, { status: common.Status.NOT_FOUND }));
+        continue;
+      }
       for (let number = numberOf(seek.start); number <= last && !stream.cancelled; number++) {
         while (number >= this.blocks.length) await once(this.#events, 'block');
         stream.write(encode(orderer.DeliverResponse, { block: decode(common.Block, this.blocks[number]) }));
