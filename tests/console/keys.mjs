@@ -112,7 +112,7 @@ export async function run() {
     await withChain({ nodes: 1, args: ['--console', 'developer', '--group', 'group0', '--group', 'national:sm'] }, chain => withBrowser(async newTab => {
       chain.edit(0, text => text.replace(/^signers =.*/m, `signers = ${origin}`));
       chain.start();
-      await shell(`hanse contract send ${ethers.toBeHex(0x1000, 20)} 'setValueByKey(string,string)' tx_gas_price ${ethers.toQuantity(GAS_PRICE)} --check-code --from test0 --rpc ${chain.web3(0)}`);
+      await shell(`hanse contract send ${ethers.toBeHex(0x1000, 20)} 'setValueByKey(string,string)' tx_gas_price ${ethers.toQuantity(GAS_PRICE)} --from test0 --rpc ${chain.web3(0)}`);
       const page = await newTab(), url = chain.console(0), toNode = [];
       page.on('request', request => request.url().startsWith(url) && toNode.push(JSON.stringify([request.url(), request.headers(), request.postData()])));
       await page.goto(`${url}/#/group0/keys`);

@@ -74,7 +74,7 @@ class Exchange {
   }
 
   runDeploy(...more) {
-    const { groups } = this.chain.json('group', 'list', this.chain.dir);
+    const { groups } = this.chain.report('group', 'list', this.chain.dir);
     const fingerprint = id => groups.find(entry => entry.group === id).digest;
     const trust = ['--asset-fingerprint', fingerprint('group0'), '--payment-fingerprint', fingerprint('cash')];
     return run(command, ['deploy', ...this.options, ...trust, '--artifacts', artifacts, ...more], { timeout: kTimeoutMs });

@@ -80,7 +80,7 @@ const stages = {
 
   groups(site) {
     const { chain } = site;
-    const rows = id => chain.json('group', 'list', chain.dir).groups.filter(one => one.group === id);
+    const rows = id => chain.report('group', 'list', chain.dir).groups.filter(one => one.group === id);
     const states = (id, expected) => () => rows(id).map(one => one.status + one.note).join(' ') === expected;
     const budgets = new Set();
     const keepsBudget = () => budgets.add(rows('group0')[0].memory_budget_mb).size === 1;

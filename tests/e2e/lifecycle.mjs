@@ -178,9 +178,8 @@ async function mistakes() {
   for (const [i, words] of ['raft here, pbft there', 'pbft here, raft there'].entries())
     await eventually(`node${i} says how they differ`, async () => (await page(i, '/problems')).includes(words));
   await eventually('neither counts the other', async () => (await page(0, '/readyz')).includes('odd: no quorum') && (await page(1, '/readyz')).includes('odd: no quorum'));
-  chain.run('chain', 'status', chain.dir, '--group', 'odd');
-  chain.run('chain', 'status', chain.dir, '--check');
-  await refused(/no local node can commit[^]*node0: no other member is connected/, run(hanse, ['chain', 'status', chain.dir, '--group', 'odd', '--check']));
+  chain.run('chain', 'status', chain.dir, '--group', 'group0');
+  await refused(/cannot commit transactions[^]*node0: no other member is connected/, run(hanse, ['chain', 'status', chain.dir, '--group', 'odd']));
   await refused(/cannot commit a membership change.*no quorum/, group('leave', folder(1), 'odd'));
 
   // The two decide nothing, so their clients wait.
@@ -196,7 +195,7 @@ async function mistakes() {
   await group('recover', folder(0), 'odd');
   await refused(/odd is stopped.*group start/, group('usage', folder(0), 'odd'));
   await refused(/is not running group odd;.*if it is stopped.*group start/, group('usage', 'odd', '--rpc', chain.native(0)));
-  assert(/odd is stopped.*group start/.test(chain.run('chain', 'status', folder(0), '--group', 'odd')), 'a stopped group is not called so');
+  assert(/odd is stopped.*group start/.test(await run(hanse, ['chain', 'status', folder(0), '--group', 'odd']).catch(wordsOf)), 'a stopped group is not called so');
   writeFileSync(join(folder(0), 'groups/odd/status'), 'stoped\n');
   const listed = await group('list', chain.dir).catch(error => ({ ...JSON.parse(error.stdout), code: error.code }));
   assert(listed.code === 1 && /node0\/groups\/odd\/status must contain/.test(listed.errors?.[0].text), `a mistyped status is not named: ${JSON.stringify(listed)}`);
@@ -247,12 +246,12 @@ async function leftovers() {
     const said = await run(hanse, command).then(done => done.stdout, wordsOf);
     assert(/late.*is missing[^]*from \[groups\]/.test(said), `${command.slice(0, 2)} said ${said}`);
   }
-  const budgetMb = async () => (await group('list', folder(2))).groups[0].memory_budget_mb, before = await budgetMb();
+  const budgetMb = () => chain.report('group', 'list', folder(2)).groups[0].memory_budget_mb, before = budgetMb();
   await group('remove', folder(2), 'late');
-  assert(await budgetMb() === before, 'the budget was lowered twice for one group');
-  await eventually('two of three sealers are no quorum', () => refused(/no local node can commit[^]*no quorum/, run(hanse, ['chain', 'status', chain.dir, '--check'])).then(() => true));
+  assert(budgetMb() === before, 'the budget was lowered twice for one group');
+  await eventually('two of three sealers are no quorum', () => refused(/cannot commit transactions[^]*no quorum/, run(hanse, ['chain', 'status', chain.dir])).then(() => true));
   chain.run('chain', 'start', folder(2));
-  await eventually('a removed node fails no check', () => run(hanse, ['chain', 'status', chain.dir, '--check']));
+  await eventually('the restarted node is ready', () => run(hanse, ['chain', 'status', folder(2), '--group', 'group0']));
 }
 
 const stages = { cycle, founders, mistakes, crashes, leftovers };

@@ -125,10 +125,10 @@ async function moved(chain) {
   await stop(chain, 1);
   const elsewhere = join(chain.dir, '../moved'), names = text => text.match(/^\S+(?= +\d+ +sealer)/gm)?.join(' ');
   renameSync(folder(chain, 1), elsewhere);
-  assert(names(chain.run('chain', 'status', chain.dir)) === 'node0 node2 node3', 'a node that was moved hides others');
+  assert(names(run('chain', 'status', chain.dir).text) === 'node0 node2 node3', 'a node that was moved hides others');
   chain.run('chain', 'start', elsewhere);
   await ready(chain, 0, 1, 2, 3);
-  assert(names(chain.run('chain', 'status', elsewhere)) === 'moved', 'a node has no status by itself');
+  assert(names(run('chain', 'status', elsewhere).text) === 'moved', 'a node has no status by itself');
   chain.run('chain', 'stop', elsewhere);
   const doctor = run('doctor', elsewhere);
   assert(/moved +not running/.test(doctor.text), `hanse doctor does not say that it stands still: ${doctor.text}`);

@@ -134,7 +134,7 @@ async function isRemoved(one, others) {
   for (const other of others) await other.run('org', 'distrust', other.dir, one.name);
 
   await one.becomes('no member');
-  const hears = [await one.page('readyz'), await one.run('chain', 'status', one.dir), await one.run('doctor', one.dir).catch(({ stdout }) => stdout)];
+  const hears = [await one.page('readyz'), await one.run('chain', 'status', one.dir).catch(({ stdout }) => stdout), await one.run('doctor', one.dir).catch(({ stdout }) => stdout)];
   for (const text of hears) assert(text.includes('this node is not a member of the group'), `${one.name} hears: ${text}`);
   for (const other of others) {
     await until(`${other.name} lets ${one.name} in no more`, 30_000, async () => (await other.status()).peers >= others.length - 1 && /issued by an untrusted CA/.test(other.log()));

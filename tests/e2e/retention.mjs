@@ -108,7 +108,7 @@ async function pruneAlone(chain) {
   await reach(1, 1);
   await untilPassing('the index covers the old blocks', async () => same(await history(chain.web3(1), oldest), await history(url, oldest)));
   chain.stop();
-  chain.run('storage', 'verify', node1);
+  chain.run('storage', 'verify', node1, '--skip', 'history');
 }
 
 // The node is the only member, so whatever it prunes without archiving it is lost.
@@ -169,7 +169,7 @@ async function pruneWithStandby(chain) {
   chain.run('site', 'switch', site.node);
   await assertReceiptsAt([url], load.receipts);
   chain.stop();
-  chain.run('storage', 'verify', site.node);
+  chain.run('storage', 'verify', site.node, '--skip', 'history');
   console.log(`blocks below ${first} were pruned; all ${load.receipts.length} acknowledged transactions came back`);
 }
 

@@ -26,11 +26,11 @@ async function onlyTheStandbyRuns(site) {
   await site.lead('standby0');
   process.kill(pidOf({ folder: node }), 'SIGKILL');
   await site.commit();
-  expectOutput(0, /sealer/, 'chain', 'status', node, '--check');
+  expectOutput(0, /sealer/, 'chain', 'status', node);
   expectOutput(0, /--sealer/, 'group', 'key', node);
   expectOutput(0, /console of node0-standby/, 'console', node, 'alerts');
   chain.run('group', 'usage', node, 'group0');
-  assert(chain.json('group', 'list', node).groups[0].note === '', 'group list takes the node for stopped');
+  assert(chain.report('group', 'list', node).groups[0].note === '', 'group list takes the node for stopped');
   expectOutput(1, /must be running as the primary/, ...site.removeStandby);
   withoutFailover(node, () => {
     expectOutput(1, /both could act as primary/, 'node', 'run', '--dir', node);
@@ -83,7 +83,7 @@ async function groups(site) {
 
   expectOutput(0, /has left group trade/, 'group', 'leave', node, 'trade');
   await whileStopped(() => chain.run('group', 'remove', node, 'trade'));
-  expectOutput(0, /sealer/, 'chain', 'status', join(chain.dir, 'node1'), '--group', 'trade', '--check');
+  expectOutput(0, /sealer/, 'chain', 'status', join(chain.dir, 'node1'), '--group', 'trade');
 }
 
 async function remoteStandby(site) {
@@ -95,7 +95,7 @@ async function remoteStandby(site) {
   try {
     chain.run('chain', 'start', away);
     for (const service of ['gateway0', 'rpc0']) chain.run('chain', 'start', join(node, service));
-    await until('the remote standby serves', 60_000, () => attempt('chain', 'status', node, '--check').status === 0);
+    await until('the remote standby serves', 60_000, () => attempt('chain', 'status', node).status === 0);
     expectOutput(1, /only be changed while both processes are stopped/, 'group', 'stop', node, 'group0');
     expectOutput(1, /must be running as the primary/, ...site.removeStandby);
     expectOutput(0, /STILL USES THE OLD FILES/, 'certificate', 'renew', chain.dir);

@@ -102,7 +102,7 @@ async function checkFailures(chain, counter) {
 
 async function checkPermissions(chain, { address, deployment }) {
   const administer = (signature, ...args) => chain.jsonLater('contract', 'send', kPermissions, signature, address, ...args,
-    '--from', 'test0', '--check-code', '--rpc', chain.web3(0));
+    '--from', 'test0', '--rpc', chain.web3(0));
   const add = { to: address, data: calldata('add', 0) };
   const selector = add.data.slice(0, 10);
   await administer('setContractStatus(address,bool)', 'true');

@@ -59,7 +59,7 @@ export async function startInStep(chain) {
   await until('node 0 lists its groups', 10_000, async () => { groups = (await rpc(chain.native(0), 'getGroupList')).groupList; return groups; });
   for (const group of groups)
     await until(`all are in step in ${group}`, 60_000, () => {
-      const { nodes } = chain.json('chain', 'status', chain.dir, '--group', group);
+      const { nodes } = chain.report('chain', 'status', chain.dir, '--group', group);
       return nodes.every(node => node.peers === chain.count - 1 && node.block_hash === nodes[0].block_hash && !isBehind(node));
     });
 }

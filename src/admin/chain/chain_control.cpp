@@ -8,6 +8,7 @@
 #include "admin/process/node_pair.hpp"
 #include "admin/process/node_problems.hpp"
 #include "admin/process/site_journal.hpp"
+#include "admin/process/stale_node.hpp"
 #include "admin/site/site_change.hpp"
 #include "node/config/group_status.hpp"
 #include "node/journal/change_journal.hpp"
@@ -57,23 +58,54 @@ NodeReport query_node(const std::string& folder, const std::string& group_id) {
   } else {
     row.problem = status.error().text;
   }
-  if (const LocalNode active = active_member(own); active.pid != 0)
-    if (auto problems = ask_problems(active.config.rpc)) row.problems = std::move(*problems);
   return row;
 }
 
 // Returns why the node could not commit a transaction, or nothing if it could. A node reports a lost quorum only after
 // a delay, and only on its metrics port, so its peers are counted too.
-std::optional<std::string> why_not_ready(const NodeReport& row, const std::string& group_id) {
-  if (!row.config || !row.status) return row.problem;
-  const std::string& id = group_id.empty() ? first_running_group(*row.config).id : group_id;
-  for (const NodeProblem& one : row.problems)
-    if ((one.group.empty() || one.group == id) && (one.severity == "not_ready" || one.severity == "stopped"))
-      return one.text;
-  const auto members = ask_members(native_url(*row.config).value_or(""), id);
+std::optional<std::string> why_not_ready(const node::NodeConfig& config, const std::vector<NodeProblem>& problems,
+                                         const std::string& group_id) {
+  for (const NodeProblem& one : problems)
+    if ((one.group.empty() || one.group == group_id) && prevents_readiness(one)) return one.text;
+  const auto members = ask_members(native_url(config).value_or(""), group_id);
   if (!members) return members.error().text;
   const auto why = standstill(members->sealers, members->answering, members->voting);
   return why ? std::optional("no quorum: " + *why) : std::nullopt;
+}
+
+Verdict verdict_of_group(const LocalProcess& process, std::vector<NodeProblem> problems, const std::string& group_id) {
+  std::erase_if(problems, [&](const NodeProblem& one) {
+    const bool is_other_group = !group_id.empty() && !one.group.empty() && one.group != group_id;
+    return is_other_group || (one.severity == "warning" && one.name != "health");
+  });
+  return verdict_of(label_of(process), problems);
+}
+
+NodeReport check_node(const LocalProcess& process, const std::string& group_id) {
+  NodeReport row = query_node(process.folder, group_id);
+  Verdict verdict;
+  if (!row.status) verdict.omit(fmt::format("{}: {}", process.name, row.problem));
+  if (row.config) {
+    const LocalNode own{process, *row.config};
+    if (const LocalNode active = active_member(own); active.pid != 0) {
+      const auto problems = ask_problems(active.config.rpc);
+      if (problems) row.problems = *problems;
+      else if (row.status) verdict.omit(fmt::format("{}: {}", process.name, problems.error().text));
+    }
+    const node::GroupFolder* named = find_group(own.config, group_id);
+    if (!group_id.empty() && (named == nullptr || named->status == node::GroupStatus::removed)) return row;
+    if (row.status) {
+      const std::string& id = group_id.empty() ? first_running_group(own.config).id : group_id;
+      const Verdict current = check_is_current(own, id);
+      verdict.add(current);
+      row.is_stale = !current.has_passed();
+      row.obstacle = why_not_ready(own.config, row.problems, id);
+    }
+  }
+  if (row.obstacle) verdict.fail();
+  verdict.add(verdict_of_group(process, row.problems, group_id));
+  row.verdict = verdict;
+  return row;
 }
 
 }  // namespace
@@ -101,25 +133,24 @@ Result<StoppedChain> stop_chain(const std::string& folder, const Notify& notify)
   return StoppedChain{processes, outcomes, std::move(notes)};
 }
 
-Result<ChainStatus> query_chain_status(const std::string& folder, const std::string& group_id, bool checks_readiness) {
+Result<ChainStatus> query_chain_status(const std::string& folder, const std::string& group_id) {
   const auto processes = TRY(processes_in(folder));
+  for (const LocalProcess& one : processes) wait_for_start_up(one);
   std::vector<std::future<NodeReport>> asked;  // a hung node must not delay the others
   Processes services;
   for (const LocalProcess& one : processes) {
-    if (one.role == Role::node) asked.push_back(std::async(std::launch::async, query_node, one.folder, group_id));
+    if (one.role == Role::node) asked.push_back(std::async(std::launch::async, check_node, one, group_id));
     else services.push_back(one);
   }
   ChainStatus status;
   status.services = health_of(services);
   for (auto& one : asked) status.nodes.push_back(one.get());
-  if (!checks_readiness) return status;
-  std::vector<std::string> causes;
-  for (const NodeReport& row : status.nodes) {
-    const auto why = why_not_ready(row, group_id);
-    if (!why) return status;
-    causes.push_back(fmt::format("{}: {}", folder_name(row.folder), *why));
-  }
-  status.not_ready = std::move(causes);
+  for (const NodeReport& row : status.nodes) status.verdict.add(row.verdict.value_or(Verdict()));
+  for (const ProcessHealth& one : status.services)
+    status.verdict.add(verdict_of_group(one.process, one.problems, group_id));
+  if (!status.nodes.empty() &&
+      std::ranges::none_of(status.nodes, [](const auto& row) { return row.verdict.has_value(); }))
+    status.verdict.omit(fmt::format("no node in {} has the group {}", folder, group_id));
   return status;
 }
 

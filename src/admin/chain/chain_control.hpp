@@ -32,17 +32,19 @@ struct NodeReport {
   std::optional<NodeStatus> status;  // none: does not run, or does not answer
   std::string problem;
   std::vector<NodeProblem> problems;  // that the node itself finds
+  std::optional<std::string> obstacle;  // why a node that has a `status` could not commit a transaction
+  bool is_stale = false;                // The group may have blocks after the one in `status`.
+  std::optional<Verdict> verdict;       // none: the node does not have the group
 };
 
 // The state of the nodes and services in a directory.
 struct ChainStatus {
   std::vector<NodeReport> nodes;
   std::vector<ProcessHealth> services;
-  // Set if readiness was checked and no node could commit a transaction. It has one cause for each node.
-  std::optional<std::vector<std::string>> not_ready;
+  Verdict verdict;  // Warnings, and the problems of groups that were not asked about, do not fail it.
 };
 
 // Queries all processes in parallel. An empty `group_id` means each node's first running group.
-Result<ChainStatus> query_chain_status(const std::string& folder, const std::string& group_id, bool checks_readiness);
+Result<ChainStatus> query_chain_status(const std::string& folder, const std::string& group_id);
 
 }  // namespace hanse::admin

@@ -6,6 +6,7 @@
 
 #include "admin/chain/new_chain.hpp"
 #include "admin/channels/remote_network.hpp"
+#include "admin/process/stale_node.hpp"
 #include "base/lower_case.hpp"
 #include "fabric/endorser/statement.hpp"
 #include "fabric/lifecycle/definitions.hpp"
@@ -55,6 +56,21 @@ Result<PolicyPtr> endorsement_policy(LocalNetwork& network, const LocalNode& pee
   return fail(Code::bad_config, "cannot read the endorsement policy of {}", chaincode);
 }
 
+Result<ChannelHeights> channel_heights(LocalNetwork& network, const LocalNode& node) {
+  ChannelHeights heights;
+  if (!node.settings.peer) {
+    for (const std::string& id : network.channels_of(node, node::kOrdererRole))
+      heights.emplace(id, network.height(node, id));
+    return heights;
+  }
+  const auto listed = TRY(network.query_peer(node, {"", "cscc", {"GetChannels"}, false, std::chrono::seconds(10)}));
+  for (const auto& [id] : decode<ChannelList>(listed).value_or(ChannelList()).channels)
+    heights.emplace(id, network.height(node, id));
+  for (const std::string& id : channels_in(node.settings.files.role_folder(node::kPeerRole)))
+    heights.try_emplace(id, fail(Code::io, "cannot open the channel's database; see the node's log"));
+  return heights;
+}
+
 }  // namespace
 
 Result<JoinedChannel> new_channel(NewChannelOptions options) {
@@ -87,19 +103,19 @@ Result<JoinedChannel> join_channel(const std::string& file, const std::string& f
   return JoinedChannel{*config, file, network->nodes(), outcomes};
 }
 
-Result<ChannelHeights> channel_heights(LocalNetwork& network, const LocalNode& node) {
-  ChannelHeights heights;
-  if (!node.settings.peer) {
-    for (const std::string& id : network.channels_of(node, node::kOrdererRole))
-      heights.emplace(id, network.height(node, id));
-    return heights;
+ChannelListing list_channels(LocalNetwork& network) {
+  ChannelListing listing;
+  for (const LocalNode& node : network.nodes()) {
+    const std::string name = admin::folder_name(node.folder);
+    const auto& heights = listing.nodes.emplace_back(channel_heights(network, node));
+    if (!heights) listing.verdict.omit(fmt::format("{}: {}", name, heights.error().text));
+    if (!heights) continue;
+    for (const auto& [id, height] : *heights) {
+      if (!height) listing.verdict.omit(fmt::format("{} {}: {}", name, id, height.error().text));
+      else if (!network.is_remote()) listing.verdict.add(admin::check_channel_is_current(node.folder, id));
+    }
   }
-  const auto listed = TRY(network.query_peer(node, {"", "cscc", {"GetChannels"}, false, std::chrono::seconds(10)}));
-  for (const auto& [id] : decode<ChannelList>(listed).value_or(ChannelList()).channels)
-    heights.emplace(id, network.height(node, id));
-  for (const std::string& id : channels_in(node.settings.files.role_folder(node::kPeerRole)))
-    heights.try_emplace(id, fail(Code::io, "cannot open the channel's database; see the node's log"));
-  return heights;
+  return listing;
 }
 
 Result<TransactionProof> prove_transaction(LocalNetwork& network, const std::string& channel_id,

@@ -7,6 +7,7 @@
 #include "admin/channels/local_network.hpp"
 #include "admin/channels/organisations.hpp"
 #include "admin/layout/chain_files.hpp"
+#include "base/verdict.hpp"
 
 namespace hanse::fabric {
 
@@ -32,10 +33,14 @@ Result<JoinedChannel> new_channel(NewChannelOptions options);
 // Joins all nodes to the channel whose configuration block is in `file`.
 Result<JoinedChannel> join_channel(const std::string& file, const std::string& folder);
 
-// Returns the height of each channel at the node's peer, or at its orderer if it has no peer. Fails as a whole only if
-// the peer does not list its channels.
+// The height of each channel at a node's peer, or at its orderer if it has no peer.
 using ChannelHeights = std::map<std::string, Result<std::uint64_t>>;
-Result<ChannelHeights> channel_heights(LocalNetwork& network, const LocalNode& node);
+struct ChannelListing {
+  std::vector<Result<ChannelHeights>>
+      nodes;        // In the network's order. An error if the peer does not list its channels.
+  Verdict verdict;  // Omits each height that is unknown, or that a local node does not vouch for.
+};
+ChannelListing list_channels(LocalNetwork& network);
 
 // Proves the result of a channel's transaction to a contract of a group.
 struct TransactionProof {

@@ -125,6 +125,15 @@ Result<NodeFromFabric> create_node_from_fabric(const NodeFromFabricOptions& opti
   return NodeFromFabric{node_folder, core.used(), core.ignored(), std::move(converted->warnings)};
 }
 
+Verdict MigrationReport::verdict(const std::vector<std::string>& skipped) const {
+  Verdict verdict;
+  if (std::ranges::any_of(findings, &MigrationFinding::is_blocker)) verdict.fail();
+  if (first_block > 0 && std::ranges::count(skipped, "history") == 0)
+    verdict.omit(
+        fmt::format("the source has no blocks before {}; to check only the rest, pass `--skip history`", first_block));
+  return verdict;
+}
+
 Result<MigrationReport> check_migration(const MigrationOptions& options, const OnProgress& on_progress) {
   const Settings settings = TRY(settings_of_peer(options));
   const auto source = TRY(open_source(options, settings, SourceContent::blocks));

@@ -37,6 +37,9 @@ struct MigrationOptions {
 struct MigrationReport {
   std::uint64_t first_block = 0, height = 0, tx_count = 0;
   std::vector<MigrationFinding> findings;
+
+  // Fails on a blocker. Omits the blocks that the source lacks, unless `skipped` has "history".
+  Verdict verdict(const std::vector<std::string>& skipped) const;
 };
 
 // Reads the whole channel from the source. The Hanse peer need not be running. Errors: those of ledger_source.hpp.

@@ -11,7 +11,6 @@
 #include "access/sdk/rejection.hpp"
 #include "admin/doctor/doctor_audit.hpp"
 #include "admin/doctor/doctor_upgrade.hpp"
-#include "admin/doctor/thresholds.hpp"
 #include "admin/governance/governance.hpp"
 #include "admin/layout/chain_files.hpp"
 #include "admin/layout/development_mark.hpp"
@@ -20,11 +19,11 @@
 #include "admin/process/node_pair.hpp"
 #include "admin/process/node_problems.hpp"
 #include "admin/process/settings_in_force.hpp"
+#include "admin/process/site_health.hpp"
 #include "base/utc_time.hpp"
 #include "node/config/group_status.hpp"
 #include "node/config/paths.hpp"
 #include "node/stores/folder_access.hpp"
-#include "os/poll_until.hpp"
 #include "protocol/genesis.hpp"
 #include "server/backup/channels.hpp"
 #include "server/console/alerts/alerts.hpp"
@@ -93,24 +92,6 @@ std::vector<std::string> find_notes(const node::NodeConfig& config) {
   return notes;
 }
 
-// A process that has just started lacks peers, links and votes, and the fixes for those problems would do harm.
-void wait_for_start_up(const LocalProcess& process) {
-  constexpr std::array<std::string_view, 6> kPassingProblems{"no_peers",  "no_quorum", "votes_lost",
-                                                             "site_link", "executor",  "failover"};
-  std::error_code failed;
-  const auto started = std::filesystem::last_write_time(process.folder + "/node.pid", failed);
-  const auto port = running_console_port(process);
-  if (process.pid == 0 || failed || !port || !has_console(*port)) return;
-  const auto age = std::chrono::floor<std::chrono::milliseconds>(std::chrono::file_clock::now() - started);
-  if (age.count() < 0 || age >= kStartUpTime) return;
-  const auto is_passing = [&](const NodeProblem& one) { return std::ranges::count(kPassingProblems, one.name) != 0; };
-  const auto has_started = [&] {
-    const auto problems = ask_problems(*port);
-    return problems && std::ranges::none_of(*problems, is_passing);
-  };
-  poll_until(kStartUpTime - age, has_started, std::chrono::milliseconds(100));
-}
-
 void look_at_settings(const std::string& folder, Examined& out) {
   using Kind = UnappliedSetting::Kind;
   const Processes processes = processes_in(folder).value_or(Processes());
@@ -148,7 +129,7 @@ Findings examine(const Patient& node) {
 
 }  // namespace
 
-Result<std::vector<Examined>> examine_folder(const std::string& folder) {
+Result<std::vector<Examined>> examine_folder(const std::string& folder, const std::vector<std::string>& skipped) {
   const auto folders = node_folders(folder);
   const Findings interrupted = find_interrupted_changes(folder);
   if (!folders && !interrupted.empty())
@@ -197,8 +178,20 @@ Result<std::vector<Examined>> examine_folder(const std::string& folder) {
   for (std::size_t i = 0; i < out.size(); ++i) look_at_audit_logs((*folders)[i], out[i].findings);
   for (std::size_t i = 0; i < out.size(); ++i) look_at_backup_directories((*folders)[i], out[i].findings);
   for (std::size_t i = 0; i < out.size(); ++i) look_at_local_roles((*folders)[i], out[i].findings);
+  for (std::size_t i = 0; i < out.size(); ++i)
+    if (!out[i].runs && std::ranges::count(skipped, kHealthCheck) == 0)
+      out[i].unchecked.emplace_back("not running, so only its files were checked; pass `--skip health` before a start");
   out.front().findings.insert(out.front().findings.begin(), interrupted.begin(), interrupted.end());
   return out;
+}
+
+Verdict verdict_of(const std::vector<Examined>& nodes) {
+  Verdict verdict;
+  for (const Examined& node : nodes) {
+    if (!std::ranges::all_of(node.findings, &Finding::is_advisory)) verdict.fail();
+    for (const std::string& what : node.unchecked) verdict.omit(fmt::format("{}: {}", node.name, what));
+  }
+  return verdict;
 }
 
 std::string runbook_for(std::string_view subject) { return std::string(console::runbook_for(subject)); }

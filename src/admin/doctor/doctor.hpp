@@ -11,6 +11,7 @@
 #include <string>
 #include <vector>
 
+#include "base/verdict.hpp"
 #include "node/config/node_config.hpp"
 #include "node/stores/channel_reports.hpp"
 
@@ -83,8 +84,12 @@ struct Examined {
   Findings findings;
   bool runs = false;
   std::vector<std::string> notes = {};  // what somebody chose, and who reads this should know; nothing is wrong with it
+  std::vector<std::string> unchecked = {};
 };
-Result<std::vector<Examined>> examine_folder(const std::string& folder);
+// Skipping this check accepts a stopped node, whose files alone are examined.
+constexpr const char* kHealthCheck = "health";
+Result<std::vector<Examined>> examine_folder(const std::string& folder, const std::vector<std::string>& skipped = {});
+Verdict verdict_of(const std::vector<Examined>& nodes);
 // doctor_site.cpp: adds what is wrong with the services and links of each folder to its entry in `out`.
 void look_at_sites(const std::vector<std::string>& folders, std::vector<Examined>& out);
 

@@ -311,13 +311,14 @@ void add_shortfall(const char* subject, std::string text, std::string fix, Findi
 }
 
 // Returns true if the check has passed.
-bool run_production_check(const ProductionCheck& check, const Installation& site, Findings& out) {
+bool run_production_check(const ProductionCheck& check, const Installation& site, Examined& out) {
   Shortfalls shortfalls;
   const Result<void> checked = check.run(site, shortfalls);
-  for (const std::string& text : shortfalls) add_shortfall(check.name, text, check.fix, out);
+  for (const std::string& text : shortfalls) add_shortfall(check.name, text, check.fix, out.findings);
   if (!checked)
-    add_shortfall(check.name, "cannot check: " + checked.error().text,
-                  "remove the cause, or check the item by hand and pass its name to --skip", out);
+    out.unchecked.push_back(
+        fmt::format("cannot check {0}: {1}; remove the cause, or check it by hand and pass `--skip {0}`", check.name,
+                    checked.error().text));
   return checked && shortfalls.empty();
 }
 
@@ -356,7 +357,7 @@ void look_at_production(const std::string& folder, const std::vector<std::string
   std::vector<std::string> passed;
   for (const ProductionCheck& check : kProductionChecks) {
     if (std::ranges::count(skipped, check.name) > 0 || (check.needs_node && !site->node)) continue;
-    if (run_production_check(check, *site, out.findings)) passed.emplace_back(check.name);
+    if (run_production_check(check, *site, out)) passed.emplace_back(check.name);
   }
   if (!passed.empty()) out.notes.push_back(fmt::format("passed: {}", fmt::join(passed, ", ")));
   if (!skipped.empty()) out.notes.push_back(fmt::format("skipped: {}", fmt::join(skipped, ", ")));
@@ -367,7 +368,7 @@ void look_at_production(const std::string& folder, const std::vector<std::string
 Result<std::vector<Examined>> examine_for_production(const std::string& folder,
                                                      const std::vector<std::string>& skipped) {
   const auto folders = TRY(node_folders(folder));
-  auto nodes = TRY(examine_folder(folder));
+  auto nodes = TRY(examine_folder(folder, skipped));
   if (nodes.size() != folders.size()) return fail(Code::io, "the nodes in {} changed during the check", folder);
   for (std::size_t i = 0; i < nodes.size(); ++i) {
     for (Finding& finding : nodes[i].findings) finding.is_advisory = false;

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
 // The checks that `hanse doctor --production` adds: the items of docs/operate/going-live.md that can be decided from a
-// node's directory and the running node. A check that lacks its facts reports that, and does not pass.
+// node's directory and the running node. A check that lacks its facts is listed as unchecked.
 #pragma once
 
 #include "admin/doctor/doctor.hpp"

@@ -24,6 +24,7 @@ std::string production_verdict(const std::string& folder, const std::string& che
   look_at_production(folder, others, wall_clock_ms() + days_later * kTestDayMs, node);
   std::string text = std::ranges::count(node.notes, "passed: " + check) > 0 ? "passed" : "";
   for (const Finding& one : node.findings) text += one.text + "\n";
+  for (const std::string& what : node.unchecked) text += what.substr(0, what.rfind(';')) + "\n";
   return text;
 }
 
@@ -62,13 +63,13 @@ TEST(DoctorProduction, NoGovernorMayHaveAMajorityOrAPublicKey) {
 TEST(DoctorProduction, ACheckWithoutItsFactsDoesNotPass) {
   const TestAccessChain chain;
   const std::string node = chain.at("node0");
-  EXPECT_EQ(production_verdict(node, "sealers"), "cannot check: the node is not running\n");
-  EXPECT_EQ(production_verdict(node, "committee"), "cannot check: the node is not running\n");
+  EXPECT_EQ(production_verdict(node, "sealers"), "cannot check sealers: the node is not running\n");
+  EXPECT_EQ(production_verdict(node, "committee"), "cannot check committee: the node is not running\n");
   chain.init();
   for (const char* file : {"conf/access.ini", "conf/ca.crt", "groups/group0/genesis", "encryption.ini"})
     chain.write(std::string("node0/") + file, "damaged");
   for (const char* check : {"access", "audit", "organisations", "certificates", "development", "encryption"})
-    EXPECT_TRUE(production_verdict(node, check).starts_with("cannot check: ")) << check;
+    EXPECT_TRUE(production_verdict(node, check).starts_with("cannot check ")) << check;
   chain.write("node0/config.ini", "damaged");
   EXPECT_TRUE(production_verdict(node, "console").starts_with("cannot run the production checks: "));
 }
@@ -173,8 +174,8 @@ TEST(DoctorProduction, AnRpcServiceCountsItsNodesCertificate) {
   chain.enable_tls();
   EXPECT_EQ(production_verdict(node, "tls"), "passed");
   std::filesystem::rename(chain.at("node0/rpc0"), chain.at("elsewhere"));
-  EXPECT_TRUE(production_verdict(node, "tls").starts_with("cannot check: "));
-  EXPECT_TRUE(production_verdict(chain.at("elsewhere"), "tls").starts_with("cannot check: "));
+  EXPECT_TRUE(production_verdict(node, "tls").starts_with("cannot check "));
+  EXPECT_TRUE(production_verdict(chain.at("elsewhere"), "tls").starts_with("cannot check "));
 }
 
 TEST(DoctorProduction, NeedsARecentVerifiedBackup) {

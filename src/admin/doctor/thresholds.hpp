@@ -9,7 +9,6 @@
 namespace hanse::admin {
 
 constexpr auto kClockTolerance = std::chrono::seconds(5);
-constexpr auto kStartUpTime = std::chrono::seconds(6);  // How long a new process may take to connect and vote.
 
 // Returns how many files a node's stores, peers and clients may have open at the same time.
 std::uint64_t open_files_needed(std::size_t group_count);

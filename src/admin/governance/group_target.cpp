@@ -3,11 +3,13 @@
 #include "admin/governance/group_target.hpp"
 
 #include <filesystem>
+#include <future>
 
 #include "admin/governance/group_proposal.hpp"
 #include "admin/governance/local_group.hpp"
 #include "admin/layout/chain_files.hpp"
 #include "admin/process/node_pair.hpp"
+#include "admin/process/stale_node.hpp"
 #include "base/config_file.hpp"
 #include "node/config/memory_budget.hpp"
 
@@ -107,6 +109,19 @@ ListedGroup inspect_group(const LocalNode& node, const GroupFolder& group) {
   return listed;
 }
 
+Verdict check_groups(const LocalNode& node) {
+  Verdict verdict;
+  for (const GroupFolder& group : node.config.groups) {
+    if (group.status == GroupStatus::removed) continue;
+    const ListedGroup listed = inspect_group(node, group);
+    if (!listed.genesis || !read_status(group))
+      verdict.omit(fmt::format("{} {}: {}", node.name, group.id, listed.note));
+    else if (group.status == GroupStatus::running) verdict.add(check_is_current(node, group.id));
+    else if (!listed.note.empty()) verdict.fail();
+  }
+  return verdict;
+}
+
 }  // namespace
 
 // A standby's directory stands for its node's, from which it gets its files.
@@ -150,8 +165,15 @@ Result<GroupListing> group_list(const GroupTarget& target) {
   }
   const auto nodes = TRY(named_among(std::move(all), target));
   std::erase_if(errors, [&](const auto& one) { return std::ranges::count(nodes, one.first, &LocalNode::name) == 0; });
-  return GroupListing{
+  GroupListing listing{
       .errors = std::move(errors), .proposed = list_proposed_groups(target.folder), .nodes = list_groups(nodes, "")};
+  std::vector<std::future<Verdict>> checked;  // A hung node must not delay the others.
+  for (const LocalNode& node : nodes) {
+    if (listing.errors.contains(node.name)) listing.verdict.omit(node.name + ": its configuration cannot be read");
+    else checked.push_back(std::async(std::launch::async, check_groups, std::cref(node)));
+  }
+  for (auto& one : checked) listing.verdict.add(one.get());
+  return listing;
 }
 
 }  // namespace hanse::admin

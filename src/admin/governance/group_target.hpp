@@ -7,6 +7,7 @@
 
 #include "admin/chain/group_files.hpp"
 #include "admin/site/site_change.hpp"
+#include "base/verdict.hpp"
 #include "client/requests/account_store.hpp"
 
 namespace hanse::admin {
@@ -50,6 +51,7 @@ struct GroupListing {
   std::map<std::string, std::string> errors;  // by node name
   std::vector<ProposedGroup> proposed;
   std::vector<ListedNode> nodes;
+  Verdict verdict = {};  // Omits each group that cannot be read, or that should run and is not current.
 };
 
 // Loads the nodes that the target names. Errors: not_found, and those of load_nodes().

@@ -15,6 +15,7 @@
 #include "admin/process/member_change.hpp"
 #include "admin/process/node_client.hpp"
 #include "admin/process/quorum_check.hpp"
+#include "admin/process/stale_node.hpp"
 #include "base/hex.hpp"
 #include "client/requests/abi_text.hpp"
 #include "client/requests/accepting_client.hpp"
@@ -148,7 +149,11 @@ Result<GovernedGroup> connect_to_group(const ProposalRequest& request) {
 Result<GovernedGroup> find_governed_group(const ProposalRequest& request) {
   auto group = TRY(connect_to_group(request));
   group.client = client::accept_risks(std::move(group.client), request.accepted);
-  if (!TRY(is_governed(*group.client)))
+  group.verdict = check_is_current(group.url, group.id);
+  const bool has_committee = TRY(is_governed(*group.client));
+  if (!has_committee && !group.verdict.has_passed())
+    return fail(Code::not_current, "this node knows no committee; {}", group.verdict.unchecked().front());
+  if (!has_committee)
     return fail(
         Code::not_supported,
         "group {} has no committee: anyone can change its members and settings. Create one with `hanse committee new`",
@@ -233,14 +238,19 @@ Result<ProposalReport> proposal_withdraw(const ProposalRequest& request) {
 
 Result<ProposalReport> proposal_show(const ProposalRequest& request) {
   const GovernedGroup group = TRY(find_governed_group(request));
-  const auto proposal = TRY(ask_proposal(*group.client, group.committee, request.id));
-  return report_proposal(group, proposal, ProposalDetail::history);
+  const auto proposal = ask_proposal(*group.client, group.committee, request.id);
+  if (!proposal && !group.verdict.has_passed())
+    return fail(Code::not_current, "{}; {}", proposal.error().text, group.verdict.unchecked().front());
+  if (!proposal) return pass(proposal);
+  auto report = TRY(report_proposal(group, *proposal, ProposalDetail::history));
+  report.verdict = group.verdict;
+  return report;
 }
 
 Result<ProposalList> proposal_list(const ProposalRequest& request) {
   const GovernedGroup group = TRY(find_governed_group(request));
   const auto count = TRY(ask_proposal_count(*group.client));
-  ProposalList list{group.id, group.committee};
+  ProposalList list{group.id, group.committee, {}, group.verdict};
   for (std::uint64_t id = count; id > 0 && (request.all || id + kListed > count); --id)
     list.proposals.push_back(TRY(ask_proposal(*group.client, group.committee, id)));
   return list;

@@ -7,6 +7,7 @@
 #include <map>
 
 #include "admin/governance/governance.hpp"
+#include "base/verdict.hpp"
 #include "client/requests/account_store.hpp"
 
 namespace hanse::admin {
@@ -17,6 +18,7 @@ struct GovernedGroup {
   std::unique_ptr<client::GroupClient> client;
   Committee committee;
   std::vector<LocalNode> nodes;
+  Verdict verdict = {};  // Incomplete if the node is stale.
 };
 
 enum class ProposalDetail : std::uint8_t { state, effect, history };  // each includes the ones before it
@@ -28,6 +30,7 @@ struct ProposalReport {
   std::string effect;                                  // lines on what an open proposal would change
   std::map<BlockNumber, std::int64_t> block_times_ms;  // of the blocks with votes; 0 if unknown
   std::string warnings;
+  std::optional<Verdict> verdict = {};  // Only proposal_show() sets it.
 };
 
 struct ProposalRequest {
@@ -47,6 +50,7 @@ struct ProposalList {
   std::string group;
   Committee committee;
   std::vector<NumberedProposal> proposals;  // newest first
+  Verdict verdict = {};
 };
 
 // Connects to the group. Errors: unreachable, not_supported (the group has no committee).

@@ -8,6 +8,7 @@
 #include "admin/governance/local_group.hpp"
 #include "admin/process/member_change.hpp"
 #include "admin/process/quorum_check.hpp"
+#include "admin/process/stale_node.hpp"
 #include "base/config_file.hpp"
 #include "base/hex.hpp"
 #include "base/utc_time.hpp"
@@ -233,7 +234,7 @@ Result<std::vector<NodeGovernor>> committee_account(const ActRequest& request) {
 Result<CommitteeState> query_committee_state(const ActRequest& request) {
   constexpr std::uint64_t kActsShown = 20;
   const LocalGroup group = TRY(find_local_group(request.folder, request.group));
-  CommitteeState state{group.id};
+  CommitteeState state{.group = group.id, .verdict = check_is_current(group.url, group.id)};
   state.is_governed = TRY(is_governed(*group.client));
   if (state.is_governed) state.committee = TRY(ask_committee(*group.client));
   for (const NodeId& node : group.members.observers) {

@@ -9,6 +9,7 @@
 #include "admin/governance/governance.hpp"
 #include "admin/governance/signed_act.hpp"
 #include "base/duration.hpp"
+#include "base/verdict.hpp"
 #include "client/requests/account_store.hpp"
 #include "protocol/committee.hpp"
 
@@ -44,6 +45,7 @@ struct CommitteeState {
   Committee committee;
   std::vector<std::pair<NodeId, precompiled::Deadline>> suspended_until;
   std::vector<std::pair<std::uint64_t, PastAct>> acts;  // the last 20 with their numbers, newest first
+  Verdict verdict = {};                                 // Incomplete if the node is stale.
 };
 
 // Signs an act that installs `governors`, and sends it or saves it to `file`.

@@ -18,6 +18,10 @@ struct NodeProblem {
   bool operator==(const NodeProblem&) const = default;
 };
 
+inline bool prevents_readiness(const NodeProblem& problem) {
+  return problem.severity == "not_ready" || problem.severity == "stopped";
+}
+
 // Errors: not_supported (it serves no such port), unreachable, timeout.
 Result<std::vector<NodeProblem>> ask_problems(const rpc::RpcConfig& config);
 

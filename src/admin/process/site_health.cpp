@@ -4,25 +4,24 @@
 
 #include <algorithm>
 #include <ctime>
+#include <filesystem>
 #include <future>
 #include <thread>
 
 #include "admin/layout/standby_files.hpp"
 #include "admin/process/node_pair.hpp"
+#include "admin/process/settings_in_force.hpp"
 #include "admin/process/site_journal.hpp"
 #include "base/display/name_list.hpp"
 #include "base/utc_time.hpp"
 #include "keys/certificate_files.hpp"
+#include "os/poll_until.hpp"
 #include "server/lock/node_lock.hpp"
 
 namespace hanse::admin {
 namespace {
 
 constexpr std::int64_t kExpiryWarningS = std::int64_t{30} * 86'400;
-
-bool prevents_readiness(const NodeProblem& problem) {
-  return problem.severity == "not_ready" || problem.severity == "stopped";
-}
 
 void add_expiry(const std::string& file, const std::string& fix, std::vector<NodeProblem>& problems) {
   const auto certificate = x509::load_certificate(file);
@@ -193,6 +192,39 @@ Result<void> check_linked(const LocalProcess& service) {
       if (one.name == "site_link" && one.subject == address) return fail(Code::unreachable, "{}", one.text);
   }
   return {};
+}
+
+void wait_for_start_up(const LocalProcess& process) {
+  constexpr std::array<std::string_view, 7> kPassingProblems{"no_peers",  "no_quorum", "behind",  "votes_lost",
+                                                             "site_link", "executor",  "failover"};
+  std::error_code failed;
+  const auto started = std::filesystem::last_write_time(process.folder + "/node.pid", failed);
+  const auto port = running_console_port(process);
+  if (process.pid == 0 || failed || !port || !has_console(*port)) return;
+  const auto age = std::chrono::floor<std::chrono::milliseconds>(std::chrono::file_clock::now() - started);
+  if (age.count() < 0 || age >= kStartUpTime) return;
+  const auto is_passing = [&](const NodeProblem& one) { return std::ranges::count(kPassingProblems, one.name) != 0; };
+  const auto has_started = [&] {
+    const auto problems = ask_problems(*port);
+    return problems && std::ranges::none_of(*problems, is_passing);
+  };
+  poll_until(kStartUpTime - age, has_started, std::chrono::milliseconds(100));
+}
+
+Verdict verdict_of(const std::string& process, const std::vector<NodeProblem>& problems) {
+  Verdict verdict;
+  for (const NodeProblem& one : problems) {
+    if (one.group.empty() && (one.name == "not_running" || one.name == "health"))
+      verdict.omit(fmt::format("{}: {}", process, one.text));
+    else verdict.fail();
+  }
+  return verdict;
+}
+
+Verdict verdict_of(const std::vector<ProcessHealth>& processes) {
+  Verdict verdict;
+  for (const ProcessHealth& one : processes) verdict.add(verdict_of(label_of(one.process), one.problems));
+  return verdict;
 }
 
 Result<std::vector<ProcessHealth>> site_status(const std::string& folder) {

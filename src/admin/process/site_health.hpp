@@ -8,6 +8,7 @@
 
 #include "admin/layout/site_addresses.hpp"
 #include "admin/process/node_problems.hpp"
+#include "base/verdict.hpp"
 
 namespace hanse::admin {
 
@@ -26,11 +27,20 @@ struct ProcessHealth {
   std::vector<NodeProblem> problems;
 };
 
+constexpr auto kStartUpTime = std::chrono::seconds(6);  // How long a new process may take to connect and vote.
+
 // Queries the processes in parallel, so an unresponsive process does not delay the other queries.
 std::vector<ProcessHealth> health_of(const Processes& processes);
 Result<void> check_ready(const LocalProcess& process);   // as /readyz; the error says why not
 Result<void> check_linked(const LocalProcess& service);  // to each of its nodes that serves on this machine
 Result<void> wait_until_ready(const Processes& processes, unsigned within_s);  // Errors: timeout
+
+// A process that has just started lacks peers, links and votes. This waits until it has them, or has had time enough.
+void wait_for_start_up(const LocalProcess& process);
+
+// Omits a process that does not run or cannot be queried, and fails on any other problem.
+Verdict verdict_of(const std::string& process, const std::vector<NodeProblem>& problems);
+Verdict verdict_of(const std::vector<ProcessHealth>& processes);
 
 // Returns the health of each process of the sites in `folder`, the worst first.
 Result<std::vector<ProcessHealth>> site_status(const std::string& folder);

@@ -28,7 +28,7 @@ class AccessBackup : public testing::Test {
   void back_up_and_revoke() {
     chain_.init();
     chain_.add("payments");
-    saved_ = back_up(chain_.at("node0"), chain_.at("backup"), notify_).value();
+    saved_ = back_up(chain_.at("node0"), chain_.at("backup"), notify_).value().contents;
     revoke_policy_client(chain_.request("payments"), kTestNowMs).value();
   }
   Result<RestoreReport> restore() { return restore_backup(chain_.at("backup"), chain_.at("node0"), {}, notify_); }
@@ -124,7 +124,7 @@ TEST_F(AccessBackup, ALogThatStartedAgainIsKeptAndReported) {
 }
 
 TEST_F(AccessBackup, AnOlderBackupRestoresOnlyItsDatabases) {
-  ASSERT_FALSE(back_up(chain_.at("node0"), chain_.at("backup"), notify_).value().has_policy);
+  ASSERT_FALSE(back_up(chain_.at("node0"), chain_.at("backup"), notify_).value().contents.has_policy);
   chain_.init();
   for (const char* name : {"conf/access.ini", "groups/group0/data"}) lose(name);
   EXPECT_EQ(restore().value().contents.groups.size(), 1u);

@@ -169,6 +169,12 @@ Result<std::string> make_drill_directory() {
 
 }  // namespace
 
+Verdict verdict_of(const std::vector<DrillCheck>& checks) {
+  Verdict verdict;
+  if (!std::ranges::all_of(checks, &DrillCheck::is_good)) verdict.fail();
+  return verdict;
+}
+
 Result<std::vector<DrillCheck>> drill_backup(const DrillRequest& request, const OnProgress& on_progress) {
   std::error_code ignored;
   if (!request.into.empty() && !node::is_vacant(request.into))

@@ -10,6 +10,7 @@
 
 #include "base/progress.hpp"
 #include "base/result.hpp"
+#include "base/verdict.hpp"
 
 namespace hanse::admin {
 
@@ -26,6 +27,8 @@ struct DrillCheck {
   bool is_good = false;
   std::string detail;  // What was found, or the cause of the failure.
 };
+
+Verdict verdict_of(const std::vector<DrillCheck>& checks);
 
 // A damaged part is a failed check, and the drill continues. It fails only if it cannot start: corrupt (a checksum),
 // bad_config (`into` is not empty), io, and the errors of the key service.

@@ -10,7 +10,7 @@ namespace hanse::admin {
 
 struct RotatedBackup {
   std::string path;
-  node::BackedUp contents;
+  BackupReport report;
   std::vector<std::string> deleted = {};
 };
 

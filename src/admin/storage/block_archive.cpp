@@ -49,6 +49,19 @@ Result<node::archive::Outcome> archive_restore(const ArchiveRequest& request, co
   });
 }
 
+Result<CheckedArchive> archive_check(const ArchiveRequest& request, const OnProgress& on_progress) {
+  const auto genesis = TRY(Genesis::load(request.genesis_file));
+  CheckedArchive checked{genesis.config.group_id, TRY(node::archive::check_archive(node::archive::Origin(genesis),
+                                                                                   request.archive, on_progress))};
+  std::error_code ignored;
+  if (checked.summary.first > 1 && std::filesystem::is_directory(request.archive, ignored) &&
+      std::ranges::count(request.skipped, "history") == 0)
+    checked.verdict.omit(
+        fmt::format("blocks before {} are not in this archive; to verify only the rest, pass `--skip history`",
+                    checked.summary.first));
+  return checked;
+}
+
 Result<client::VerifiedProof> archive_prove(const ArchiveRequest& request) {
   const std::string typed = request.transaction + request.receipt;
   if (typed.empty()) return fail(Code::bad_request, "specify what to prove with --tx HASH or --receipt HASH");

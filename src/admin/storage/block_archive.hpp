@@ -4,7 +4,9 @@
 #pragma once
 
 #include "base/notify.hpp"
+#include "base/verdict.hpp"
 #include "client/requests/proof_client.hpp"
+#include "node/archive/files.hpp"
 #include "node/archive/stopped_node.hpp"
 
 namespace hanse::admin {
@@ -13,7 +15,17 @@ struct ArchiveRequest {
   std::string node, archive, group, genesis_file, proof_file, transaction, receipt;
   std::optional<BlockNumber> below, keep, block;
   std::optional<std::uint32_t> event;
+  std::vector<std::string> skipped = {};
 };
+
+struct CheckedArchive {
+  std::string group;
+  node::archive::Summary summary;
+  Verdict verdict = {};
+};
+
+// Verifies a file or a directory offline. A directory must start at block 1, unless `skipped` has "history".
+Result<CheckedArchive> archive_check(const ArchiveRequest& request, const OnProgress& on_progress = {});
 
 // Archives the blocks `below` a number, or all but the last `keep`. Fails on a stale member of a pair.
 Result<node::archive::Outcome> archive_make(const ArchiveRequest& request, const Notify& notify,

@@ -3,6 +3,7 @@
 // Creates and checks key files that refer to a key in a PKCS#11 or SDF device.
 #pragma once
 
+#include "base/verdict.hpp"
 #include "keys/key_file.hpp"
 
 namespace hanse::admin {
@@ -22,6 +23,12 @@ struct DeviceCheck {
   KeyFileInfo info;
   std::size_t signatures = 0, sessions = 0;
   std::uint64_t each_us = 0, per_second = 0, failures = 0;
+
+  Verdict verdict() const {
+    Verdict verdict;
+    if (failures > 0) verdict.fail();
+    return verdict;
+  }
 };
 
 // Generates a key on the token, or imports `from`, and writes `file`. Repeating an interrupted request completes it.

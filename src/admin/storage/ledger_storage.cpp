@@ -12,6 +12,7 @@
 #include "node/config/group_status.hpp"
 #include "node/config/paths.hpp"
 #include "node/config/server_tls.hpp"
+#include "node/stores/channel_stores.hpp"
 #include "node/stores/closed_group.hpp"
 #include "node/stores/pending_operation.hpp"
 #include "node/stores/recovery/ledger_copy.hpp"
@@ -259,12 +260,17 @@ Result<StorageStatus> storage_status(const std::string& node_folder) {
     const auto owner = TRY(tikv_owner_of(group));
     one.databases = TRY(kv::tikv_databases(node::cluster_of(config.tikv), owner));
   }
+  for (const GroupStorage& one : status.groups) {
+    const bool is_unusable = one.state != node::StoreState::present && one.state != node::StoreState::unused;
+    const bool lacks_ledger = status.tikv && one.state == node::StoreState::present && one.databases.empty();
+    if (one.is_missing() || is_unusable || lacks_ledger) status.verdict.fail();
+  }
   return status;
 }
 
 // It shares the backup's lock, because both use the same directory for their copy.
-Result<std::vector<VerifiedGroup>> verify_storage(const std::string& node_folder, const std::string& group,
-                                                  const Notify& notify, const OnProgress& on_progress) {
+Result<VerifiedStorage> verify_storage(const std::string& node_folder, const std::string& group, const Notify& notify,
+                                       const OnProgress& on_progress, const std::vector<std::string>& skipped) {
   TRY(load_stored_node(node_folder));
   const auto current = TRY(current_member(node_folder));
   if (!current.warning.empty()) notify(fmt::format("warning: {}", current.warning));
@@ -276,16 +282,27 @@ Result<std::vector<VerifiedGroup>> verify_storage(const std::string& node_folder
   if (!is_running) lock.emplace(TRY(node::NodeLock::take(config.folder)));
   const node::NewFilesOwner owner(config.folder);
   auto operation = TRY(node::PendingOperation::begin(config.folder, "backup", "hanse storage verify " + config.folder));
-  std::vector<VerifiedGroup> verified;
+  VerifiedStorage verified;
+  const auto omit = [&](std::string_view check, const std::string& what) {
+    if (std::ranges::count(skipped, check) == 0)
+      verified.verdict.omit(fmt::format("{}; to verify only the rest, pass `--skip {}`", what, check));
+  };
   for (const node::GroupFolder& one : config.groups) {
     if (one.status == node::GroupStatus::removed || (!group.empty() && one.id != group)) continue;
-    if (group.empty() && node::is_vacant(one.data_folder) && one.status == node::GroupStatus::stopped) continue;
+    if (group.empty() && node::store_state(one.data_folder) == node::StoreState::unused &&
+        one.status == node::GroupStatus::stopped)
+      continue;
     const bool runs = is_running && one.status == node::GroupStatus::running;
     const auto ledger = TRY(verify_group(config, one, runs, with_subject(on_progress, one.id)));
-    verified.push_back({one.id, ledger});
+    verified.groups.push_back({one.id, ledger});
+    if (ledger.first_kept > 1)
+      omit("history", fmt::format("{}: the node has no blocks before {}", one.id, ledger.first_kept));
+    if (!ledger.state_root) omit("state", one.id + ": the group has no state trie to check its state against");
   }
+  if (group.empty() && node::ChannelFiles{config.folder}.has_settings())
+    omit("channels", "only `hanse backup` and `hanse drill` verify Fabric channels");
   TRY(operation.finish());
-  if (!verified.empty()) return verified;
+  if (!verified.groups.empty()) return verified;
   return fail(Code::group_not_found, "{} has no group {}; see `hanse group list`", node_folder, group);
 }
 

@@ -4,6 +4,7 @@
 #pragma once
 
 #include "base/notify.hpp"
+#include "base/verdict.hpp"
 #include "node/stores/recovery/move_ledger.hpp"
 #include "node/stores/recovery/restore_backup.hpp"
 #include "node/stores/store_state.hpp"
@@ -15,12 +16,17 @@ struct GroupStorage {
   std::string group, directory;  // The directory has the ledger, or its journal.
   node::StoreState state = node::StoreState::unused;
   std::vector<kv::TikvDatabase> databases = {};  // Empty on RocksDB.
+
+  bool is_missing() const {
+    return state == node::StoreState::missing || (state == node::StoreState::unused && !databases.empty());
+  }
 };
 
 struct StorageStatus {
   std::optional<node::TikvSettings> tikv;  // Unset on RocksDB.
   std::vector<kv::TikvStoreInfo> stores;
   std::vector<GroupStorage> groups;
+  Verdict verdict;  // Fails unless each ledger is in place or has never been created.
 };
 
 struct VerifiedGroup {
@@ -28,10 +34,16 @@ struct VerifiedGroup {
   ledger::VerifiedLedger verified;
 };
 
-// These two work on a running or stopped node. An empty `group` selects all groups.
+struct VerifiedStorage {
+  std::vector<VerifiedGroup> groups;
+  Verdict verdict;
+};
+
+// These two work on a running or stopped node. An empty `group` selects all groups. The verdict omits pruned blocks,
+// state without a trie and Fabric channels, unless `skipped` has "history", "state" or "channels".
 Result<StorageStatus> storage_status(const std::string& node_folder);
-Result<std::vector<VerifiedGroup>> verify_storage(const std::string& node_folder, const std::string& group,
-                                                  const Notify& notify, const OnProgress& on_progress);
+Result<VerifiedStorage> verify_storage(const std::string& node_folder, const std::string& group, const Notify& notify,
+                                       const OnProgress& on_progress, const std::vector<std::string>& skipped = {});
 
 // Moves a stopped node to the cluster `to`, or without it to RocksDB. Fails with refused if another directory of the
 // node uses the cluster, or has left blocks there that this one lacks.

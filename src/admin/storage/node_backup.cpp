@@ -9,6 +9,7 @@
 #include "access/auth/audit/audit_files.hpp"
 #include "access/auth/audit/audit_log.hpp"
 #include "admin/process/node_pair.hpp"
+#include "admin/process/stale_node.hpp"
 #include "admin/storage/audit_backup.hpp"
 #include "admin/storage/config_backup.hpp"
 #include "admin/storage/history_checks.hpp"
@@ -28,8 +29,8 @@ namespace hanse::admin {
 namespace {
 
 // A part that is lost or unreadable must not keep the ledgers from being backed up. The backup records it instead.
-Result<void> back_up_rest(const node::NodeConfig& config, const std::string& to, bool with_keys, node::BackedUp& out,
-                          const Notify& notify) {
+Result<void> back_up_rest(const node::NodeConfig& config, const std::string& to, bool with_keys, BackupReport& report) {
+  node::BackedUp& out = report.contents;
   BackupWriter writer = TRY(BackupWriter::open(config, to));
   const std::string home = TRY(back_up_configuration(config, with_keys, writer));
   out.parts.emplace_back("configuration");
@@ -41,14 +42,24 @@ Result<void> back_up_rest(const node::NodeConfig& config, const std::string& to,
   const node::ChannelFiles channels{config.folder};
   for (const node::ChannelStore& store : channels.lost())
     writer.leave_out(LeftOutFile::Reason::failed, channels.folder_of(store) + " is missing and was not backed up");
+  for (const node::GroupFolder& group : config.groups) {
+    if (group.status == node::GroupStatus::removed || node::path_exists(to + "/groups/" + group.id)) continue;
+    if (node::store_state(group.data_folder) != node::StoreState::unused)
+      writer.leave_out(
+          LeftOutFile::Reason::failed,
+          fmt::format("group {} was not backed up, because {} is missing or being replaced; see `hanse doctor`",
+                      group.id, group.data_folder));
+    else if (group.status == node::GroupStatus::running)
+      report.verdict.omit(fmt::format("group {} has no database yet and was not backed up", group.id));
+  }
   for (const auto& [reason, text] : writer.left_out())
-    if (reason == LeftOutFile::Reason::failed) notify("warning: " + text);
+    if (reason == LeftOutFile::Reason::failed) report.verdict.omit(text);
     else out.left_out.push_back(text);
   return writer.finish();
 }
 
-Result<node::BackedUp> back_up_process(const std::string& node_folder, const std::string& to, const Notify& notify,
-                                       const BackupOptions& options) {
+Result<BackupReport> back_up_process(const std::string& node_folder, const std::string& to,
+                                     const BackupOptions& options) {
   const auto config = TRY(node::load_node_config(node_folder));
   if (config.failover.port && TRY(query_is_standby(process_at(node_folder, Role::node))))
     return fail(Code::refused, "{} is currently the standby; run the backup on the primary's machine", node_folder);
@@ -57,22 +68,14 @@ Result<node::BackedUp> back_up_process(const std::string& node_folder, const std
   std::optional<node::NodeLock> lock;  // keeps a stopped node from starting during the backup
   const bool is_running = node::running_process(node_folder).has_value();
   if (!is_running) lock.emplace(TRY(node::NodeLock::take(node_folder)));
-  node::BackedUp written;
-  const auto copy_rest = [&] { return back_up_rest(config, to, options.with_keys, written, notify); };
+  BackupReport written;
+  for (const node::GroupFolder& group : config.groups)
+    if (is_running && !options.is_scheduled && group.status == node::GroupStatus::running)
+      written.verdict.add(check_is_current({process_at(node_folder, Role::node), config}, group.id));
+  const auto copy_rest = [&] { return back_up_rest(config, to, options.with_keys, written); };
   auto ledgers = TRY(node::back_up_node(config, to, is_running, copy_rest, options.on_progress));
-  written.groups = std::move(ledgers.groups);
-  written.channels = std::move(ledgers.channels);
-  for (const node::GroupFolder& group : config.groups) {
-    if (group.status == node::GroupStatus::removed ||
-        std::ranges::count(written.groups, group.id, &node::BackedUpGroup::id) != 0)
-      continue;
-    if (node::store_state(group.data_folder) != node::StoreState::unused)
-      notify(fmt::format(
-          "warning: group {} was not backed up, because {} is missing or being replaced; see `hanse doctor`", group.id,
-          group.data_folder));
-    else if (group.status == node::GroupStatus::running)
-      notify(fmt::format("warning: group {} has no database yet and was not backed up", group.id));
-  }
+  written.contents.groups = std::move(ledgers.groups);
+  written.contents.channels = std::move(ledgers.channels);
   return written;
 }
 
@@ -225,15 +228,15 @@ Result<node::RestoredNode> restore_contents(const std::string& from, const std::
 
 }  // namespace
 
-Result<node::BackedUp> back_up(const std::string& node_folder, const std::string& to, const Notify& notify,
-                               const BackupOptions& options) {
+Result<BackupReport> back_up(const std::string& node_folder, const std::string& to, const Notify& notify,
+                             const BackupOptions& options) {
   const auto current = TRY(current_member(node_folder));
   if (!current.warning.empty()) notify(fmt::format("warning: {}", current.warning));
   CommandAudit audit(notify);
   TRY(begin_storage_audit(audit, current.node.folder,
                           {.action = options.with_keys ? "backup --with-keys" : "backup", .target = path_of_copy(to)}));
-  auto written = TRY(back_up_process(current.node.folder, to, notify, options));
-  audit.finish(describe_contents(written));
+  auto written = TRY(back_up_process(current.node.folder, to, options));
+  audit.finish(describe_contents(written.contents));
   return written;
 }
 

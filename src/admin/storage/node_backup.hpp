@@ -5,6 +5,7 @@
 #pragma once
 
 #include "base/notify.hpp"
+#include "base/verdict.hpp"
 #include "server/backup/channels.hpp"
 
 namespace hanse::admin {
@@ -12,6 +13,13 @@ namespace hanse::admin {
 struct BackupOptions {
   bool with_keys = false;  // Includes private keys even if the backup is not encrypted.
   OnProgress on_progress = {};
+  // A schedule accepts a stale node, which raises its own alert. Otherwise its retries would displace older backups.
+  bool is_scheduled = false;
+};
+
+struct BackupReport {
+  node::BackedUp contents;
+  Verdict verdict;  // Omits what is lost or unreadable, and each group in which the running node is stale.
 };
 
 struct RestoreReport {
@@ -20,8 +28,8 @@ struct RestoreReport {
 };
 
 // Copies the data of a running or stopped node to the directory `to`, and verifies the copy.
-Result<node::BackedUp> back_up(const std::string& node_folder, const std::string& to, const Notify& notify,
-                               const BackupOptions& options = {});
+Result<BackupReport> back_up(const std::string& node_folder, const std::string& to, const Notify& notify,
+                             const BackupOptions& options = {});
 // Restores what a stopped node has lost. The directory may be missing.
 Result<RestoreReport> restore_backup(const std::string& from, const std::string& node_folder,
                                      const node::RestoreOptions& options, const Notify& notify);

@@ -244,10 +244,14 @@ Result<void> decrypt_snapshot(const fs::path& from, const fs::path& to) {
 
 }  // namespace
 
-bool is_healthy(const NodeEncryption& status) {
-  return !status.error && std::ranges::none_of(status.parts, [](const node::EncryptedPart& part) {
-    return part.state == PartState::plain || part.state == PartState::failing;
-  });
+Verdict verdict_of(const std::vector<NodeEncryption>& nodes) {
+  Verdict verdict;
+  for (const NodeEncryption& one : nodes) {
+    if (one.error) verdict.omit(fmt::format("{}: its keys are not available", one.name));
+    for (const node::EncryptedPart& part : one.parts)
+      if (part.state == PartState::plain || part.state == PartState::failing) verdict.fail();
+  }
+  return verdict;
 }
 
 Result<std::vector<NodeEncryption>> encryption_status(const std::string& folder) {

@@ -5,6 +5,7 @@
 #pragma once
 
 #include "base/notify.hpp"
+#include "base/verdict.hpp"
 #include "keys/encryption/key_service.hpp"
 #include "node/stores/encrypted_node.hpp"
 
@@ -25,8 +26,8 @@ struct NodeEncryption {
   std::vector<node::EncryptedPart> parts;  // paths inside the node's directory are relative to it
 };
 
-// Returns false if the keys are unavailable, or if a part of an encrypted node is plain or failing.
-bool is_healthy(const NodeEncryption& status);
+// Omits a node whose keys are unavailable, and fails if a part of an encrypted node is plain or failing.
+Verdict verdict_of(const std::vector<NodeEncryption>& nodes);
 // Inspects each node and standby in the directory without changing anything.
 Result<std::vector<NodeEncryption>> encryption_status(const std::string& folder);
 // Encrypts the nodes and returns their status. Errors: in_use if one of them is running.

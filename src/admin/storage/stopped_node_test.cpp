@@ -93,8 +93,8 @@ TEST_F(StoppedNodeStorage, RepeatingEncryptionCompletesAnInterruptedRun) {
   const std::string plain_key = read_small_file(key_file).value();
   const encryption::EncryptionPlan plan{{.password_file = write("password", "a long password for this test\n")}};
   ASSERT_TRUE(node::write_first_key(node::load_node_config(node_).value(), {plan.service, encryption::Cipher::aes}));
-  EXPECT_FALSE(is_healthy(encryption_status(node_).value().at(0)));
-  EXPECT_TRUE(is_healthy(encryption_on({.folder = node_, .plan = plan}, notify_).value().at(0)));
+  EXPECT_FALSE(verdict_of(encryption_status(node_).value()).has_passed());
+  EXPECT_TRUE(verdict_of(encryption_on({.folder = node_, .plan = plan}, notify_).value()).has_passed());
   ASSERT_TRUE(decrypt_file(key_file, at("key")));
   EXPECT_EQ(read_small_file(at("key")).value(), plain_key);
 }

@@ -235,11 +235,13 @@ TEST_F(WholeBackup, ALostGroupKeepsItsLastBackupWhileTheOthersAreBackedUp) {
   kv::open_rocksdb(group + "/data").value();
   const std::string first = rotate(2).value().path, last = rotate(2).value().path;
   fs::remove_all(group + "/data");
-  for (int round = 0; round < 3; ++round) ASSERT_EQ(rotate(2).value().contents.groups.size(), 1U);
-  EXPECT_FALSE(fs::exists(first));
+  for (int round = 0; round < 3; ++round)
+    EXPECT_PRED_FORMAT2(IsSubstring, "group trade was not backed up", error_text_of(rotate(2)));
+  EXPECT_TRUE(fs::exists(first));
   EXPECT_TRUE(fs::exists(last));
-  EXPECT_PRED_FORMAT2(IsSubstring, "group trade was not backed up", warnings_);
-  EXPECT_PRED_FORMAT2(IsSubstring, "blocks of trade that the node lacks", warnings_);
+  const BackupReport report = back_up(at("node0"), at("backup"), notify_).value();
+  EXPECT_EQ(report.contents.groups.size(), 1U);
+  EXPECT_EQ(report.verdict.name(), "incomplete");
 }
 
 TEST_F(WholeBackup, TheAuditLogRecordsBackupsRestoresKeyExportsAndEncryption) {

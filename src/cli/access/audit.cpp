@@ -7,8 +7,10 @@
 #include "access/auth/audit/audit_heads.hpp"
 #include "access/auth/audit/audit_log.hpp"
 #include "access/auth/audit/audit_trails.hpp"
+#include "admin/pki/audit_check.hpp"
 #include "admin/pki/command_audit.hpp"
 #include "base/text_encoding.hpp"
+#include "cli/parser/skip_option.hpp"
 #include "codec/json_writer.hpp"
 
 namespace hanse::cli {
@@ -20,6 +22,7 @@ struct AuditVerifyArguments {
   std::string directory;
   std::vector<std::string> heads;
   std::vector<std::string> log_files;
+  std::vector<std::string> skipped;
 };
 
 struct AuditAcknowledgeArguments {
@@ -89,24 +92,15 @@ Result<Answer> run_audit_verify(const AuditVerifyArguments& arguments) {
     const auto heads = TRY(auth::read_audit_heads(file));
     options.heads.insert(options.heads.end(), heads.begin(), heads.end());
   }
-  std::vector<std::string> logs;
-  if (options.heads.empty()) logs = TRY(auth::find_audit_logs(arguments.directory));
-  else logs.push_back(TRY(auth::find_own_audit_log(arguments.directory)));
-
-  Answer answer;
+  const auto [logs, verdict] = TRY(check_audit_logs(arguments.directory, options.heads, arguments.skipped));
+  Answer answer{.verdict = verdict};
   JsonWriter json;
   json.begin_object().key("logs").begin_array();
-  for (const std::string& log : logs) {
-    const auth::AuditVerification result = TRY(auth::verify_audit_log(log, options));
-    answer.text += describe_verification(log, result, options.heads.size());
+  for (const auto& [log, result, head_count] : logs) {
+    answer.text += describe_verification(log, result, head_count);
     write_verification(json, log, result);
-    if (result.problem) answer.exit_code = kFailed;
   }
-  for (const std::string& other : auth::find_audit_logs(arguments.directory).value_or(std::vector<std::string>()))
-    if (std::ranges::count(logs, other) == 0)
-      print_notice(
-          fmt::format("warning: {} was not verified; verify it separately, with the heads recorded for it", other));
-  answer.json = json.end_array().key("ok").boolean(answer.exit_code == kDone).end_object().take();
+  answer.json = json.end_array().key("ok").boolean(verdict.has_passed()).end_object().take();
   return answer;
 }
 
@@ -181,6 +175,7 @@ void add_audit_verify(Commands& commands, Command& audit) {
       .add_option("--heads-from", arguments->log_files, "check every head found in this copy of the process's log file")
       ->type_name("LOGFILE")
       ->allow_extra_args(false);
+  add_skip_option(verify, arguments->skipped, {"history"});
 }
 
 void add_audit_acknowledge(Commands& commands, Command& audit) {

@@ -29,6 +29,7 @@ void write_row(JsonWriter& json, const NodeReport& row) {
     json.key("block_number").number(row.status->block_number).key("block_hash").text(row.status->block_hash);
     json.key("state_root").text(row.status->state_root).key("view").number(std::uint64_t{row.status->view});
     json.key("role").text(row.status->role).key("leader").number(std::uint64_t{row.status->leader}).key("peers").number(std::uint64_t{row.status->peers});
+    json.key("stale").boolean(row.is_stale);
     json.key("rules").text(row.status->rules).key("consensus").text(name_of(row.status->consensus));
   } else {
     for (std::string_view key :
@@ -46,14 +47,16 @@ std::string as_line(const NodeReport& row) {
   const NodeStatus& status = *row.status;
   const std::string kind =
       status.consensus == ConsensusKind::pbft ? "" : fmt::format("  {}", name_of(status.consensus));
-  return start + fmt::format("{:<9} block {:<8} hash {:.18}…  root {:.18}…  view {:<3} leader {:<3} peers {}{}{}\n",
+  return start + fmt::format("{:<9} block {:<8} hash {:.18}…  root {:.18}…  view {:<3} leader {:<3} peers {}{}{}{}\n",
                              status.role, status.block_number, status.block_hash, status.state_root, status.view,
-                             status.leader, status.peers, kind, status.rules == "native" ? "  native rules" : "");
+                             status.leader, status.peers, kind, status.rules == "native" ? "  native rules" : "",
+                             row.is_stale ? "  STALE" : "");
 }
 
-Result<Answer> chain_status(const std::string& folder, const std::string& group_id, bool checks) {
-  ChainStatus status = TRY(query_chain_status(folder, group_id, checks));
-  Answer answer;
+Result<Answer> chain_status(const std::string& folder, const std::string& group_id) {
+  ChainStatus status = TRY(query_chain_status(folder, group_id));
+  Answer answer{.verdict = status.verdict};
+  std::string obstacles;
   ProblemSummary summary;
   JsonWriter json;
   json.begin_object().key("nodes").begin_array();
@@ -61,6 +64,7 @@ Result<Answer> chain_status(const std::string& folder, const std::string& group_
     write_row(json, row);
     answer.text += as_line(row);
     summary.add(folder_name(row.folder), row.problems);
+    if (row.obstacle) obstacles += fmt::format("  {}: {}\n", folder_name(row.folder), *row.obstacle);
   }
   json.end_array().key("services").begin_array();
   for (ProcessHealth& one : status.services) {
@@ -72,11 +76,7 @@ Result<Answer> chain_status(const std::string& folder, const std::string& group_
     summary.add(label_of(one.process), one.problems);
   }
   answer.text += summary.text();
-  if (status.not_ready) {
-    answer.text += "error: no local node can commit transactions\n";
-    for (const std::string& cause : *status.not_ready) answer.text += fmt::format("  {}\n", cause);
-    answer.exit_code = kFailed;
-  }
+  if (!obstacles.empty()) answer.text += "error: these nodes cannot commit transactions\n" + obstacles;
   answer.json = json.end_array().end_object().take();
   return answer;
 }
@@ -86,16 +86,14 @@ Result<Answer> chain_status(const std::string& folder, const std::string& group_
 void add_chain_status(Commands& commands, Command& chain) {
   struct Options {
     std::string folder, group;
-    bool checks = false;
   };
   auto options = std::make_shared<Options>();
   Command& app =
-      commands.add(chain, "status", "show each node's status and any problems", "hanse chain status /tmp/chain -o json",
-                   [options](Format) { return chain_status(options->folder, options->group, options->checks); });
+      commands.add(chain, "status", "show each node's status; exit with status 0 if all are running, current and ready",
+                   "hanse chain status /tmp/chain -o json",
+                   [options](Format) { return chain_status(options->folder, options->group); });
   app.add_option("DIR", options->folder, "chain or node directory")->required();
   app.add_option("--group", options->group, "group ID (default: the first group)");
-  app.add_flag("--check", options->checks,
-               "exit with status 1 unless a node in DIR is ready and connected to a quorum");
 }
 
 }  // namespace hanse::cli

@@ -96,7 +96,7 @@ Answer render_check(const client::WasmContract& contract) {
       .key("pages")
       .number(std::uint64_t{summary.initial_pages});
   json.key("deploy_gas").number(summary.deploy_gas).key("load_gas").number(summary.load_gas);
-  return {text, json.end_object().take()};
+  return {text, json.end_object().take(), kDone, Verdict()};
 }
 
 Result<client::ContractRequest> with_value_in_wei(client::ContractRequest request) {
@@ -133,9 +133,6 @@ Result<Answer> run_send(const client::ContractRequest& options) {
   TRY(shell::resolve_names(request, true));
   warn_if_no_contract(request);
   const client::Outcome outcome = TRY(client::contract_send(request));
-  if (request.checks_code && outcome.is_repeat && outcome.output.empty())
-    return fail(Code::not_found, "transaction {} was executed, but the node does not show its return value",
-                outcome.transaction_hash);
   const client::TransactionEffects effects = client::query_effects(request, outcome);
   return render_outcome(outcome, &effects);
 }
@@ -211,8 +208,6 @@ void add_contract(Commands& commands) {
   add_signer(sending, *options);
   add_endpoint_options(sending, options->endpoint);
   add_risks(sending, options->accepted, {kOutageRisk, kHistoryRisk, kIrreversibleRisk});
-  sending.add_flag("--check-code", options->checks_code,
-                   "fail if the return value is negative, as a call to a built-in contract always does");
   add_contract_names(commands, noun);
   add_contract_library(commands, noun);
 }

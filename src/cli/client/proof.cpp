@@ -50,7 +50,8 @@ Result<Answer> render_proof(const Result<client::VerifiedProof>& verified, const
         "\n\nProof written to {}. Anyone with the group's genesis can verify it offline:\n  hanse proof check FILE "
         "--genesis GENESIS",
         written_file);
-  return Answer{text, fmt::format(R"({{"fingerprint":"{}",{})", fingerprint, proof::facts_json(proven).substr(1))};
+  return Answer{text, fmt::format(R"({{"fingerprint":"{}",{})", fingerprint, proof::facts_json(proven).substr(1)),
+                kDone, Verdict()};
 }
 
 void add_proof(Commands& commands) {

@@ -42,7 +42,10 @@ void add_accounts(Fields& fields, const Token& token, const wallet::Audit& audit
     const std::string address = to_hex0x(one.address);
     const bool lags = one.oldest_epoch < audit.epoch;
     Fields account;
-    account.text("account", address).amount("amount", token, one.balance).amount("held", token, one.held);
+    const bool is_complete = one.unreadable_count == 0;
+    account.text("account", address)
+        .sum("amount", token, one.balance, is_complete)
+        .sum("held", token, one.held, is_complete);
     account.number("oldest_epoch", one.oldest_epoch).number("unreadable", one.unreadable_count);
     account.json.key("lags").boolean(lags);
     fields.json.raw(account.take().json);
@@ -95,17 +98,17 @@ Result<Answer> audit(const Options& options) {
   const auto keys = TRY(load_keys(options));
   Token token = TRY(Token::open(options.connection));
   const wallet::Audit result = TRY(wallet::audit_token(token, keys));
+  const bool is_complete = result.missing_keys.empty();
   Fields fields;
   fields.block(token.block()).number("epoch", result.epoch).amount("supply", token, result.supply);
-  fields.amount("pool", token, result.pool).amount("balances", token, result.balances);
-  fields.amount("held", token, result.held).json.key("adds_up").boolean(result.adds_up());
+  fields.amount("pool", token, result.pool).sum("balances", token, result.balances, is_complete);
+  fields.sum("held", token, result.held, is_complete).json.key("adds_up").boolean(result.adds_up());
   add_accounts(fields, token, result);
   add_holds(fields, token, result);
-  fields.rows.push_back({"result", fmt::format("{} accounts and {} holds {} to the pool", result.accounts.size(),
-                                               result.holds.size(), result.adds_up() ? "add up" : "DO NOT add up")});
-  Answer answer = fields.take_unless_incomplete(describe_gap(result.missing_keys));
-  if (!result.adds_up()) answer.exit_code = kFailed;
-  return answer;
+  if (is_complete)
+    fields.rows.push_back({"result", fmt::format("{} accounts and {} holds {} to the pool", result.accounts.size(),
+                                                 result.holds.size(), result.adds_up() ? "add up" : "DO NOT add up")});
+  return fields.take(result.verdict());
 }
 
 }  // namespace hanse::cli::confidential_verbs

@@ -38,7 +38,8 @@ Result<Wallet> open_wallet(Token& token, const Options& options) {
 // Adds the balance, and returns why it is incomplete, or nothing.
 std::string add_balance(Fields& fields, const Token& token, const wallet::AccountState& state) {
   const std::size_t unreadable_count = wallet::count_unreadable(state.buckets);
-  fields.amount("amount", token, wallet::sum_of(state.buckets)).number("buckets", state.buckets.size());
+  fields.sum("amount", token, wallet::sum_of(state.buckets), unreadable_count == 0)
+      .number("buckets", state.buckets.size());
   if (unreadable_count == 0) return "";
   fields.number("unreadable", unreadable_count);
   return fmt::format("{}. If it is lost, ask the auditor to run `hanse confidential recover`", kLacksEarlierKey);
@@ -239,7 +240,9 @@ Result<Answer> verify_receipt(const Options& options) {
   const Address token = TRY(client::parse_address(options.connection.token));
   const std::string saved = TRY(read_whole_file(options.file, proof::kFileBytesMax));
   const wallet::PaymentReceipt receipt = TRY(wallet::parse_receipt(saved));
-  return render_with(render_payment, wallet::verify_receipt(receipt, token, options.trust));
+  Answer answer = render_payment(TRY(wallet::verify_receipt(receipt, token, options.trust)));
+  answer.verdict = Verdict();
+  return answer;
 }
 
 }  // namespace hanse::cli::confidential_verbs

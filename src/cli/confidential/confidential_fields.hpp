@@ -16,6 +16,10 @@ namespace hanse::cli::confidential_verbs {
 struct Fields {
   Fields() { json.begin_object(); }
 
+  static std::string base_units_key(std::string_view name) {
+    return name == "amount" ? "base_units" : fmt::format("{}_base_units", name);
+  }
+
   Fields& text(const char* name, const std::string& value) {
     json.key(name).text(value);
     if (!value.empty()) rows.push_back({name, value});
@@ -28,10 +32,15 @@ struct Fields {
   }
   Fields& amount(const char* name, const wallet::Token& token, const U256& value) {
     json.key(name).text(shell::format_amount(value, token.currency().decimals));
-    json.key(std::string_view(name) == "amount" ? "base_units" : fmt::format("{}_base_units", name));
-    json.text(value.to_decimal());
+    json.key(base_units_key(name)).text(value.to_decimal());
     rows.push_back({name, token.format_amount(value)});
     return *this;
+  }
+  // A sum that lacks some of its terms is null, and the rest gets the name readable_NAME.
+  Fields& sum(const char* name, const wallet::Token& token, const U256& value, bool is_complete) {
+    if (is_complete) return amount(name, token, value);
+    json.key(name).null().key(base_units_key(name)).null();
+    return amount(fmt::format("readable_{}", name).c_str(), token, value);
   }
   // The members are null if no key could decrypt the amount.
   Fields& decrypted(const wallet::Token& token, std::optional<std::uint64_t> value) {
@@ -50,15 +59,15 @@ struct Fields {
     return text("transaction", sent.transaction_hash).block(sent.block_number);
   }
   Answer take() { return {format_table(rows), json.end_object().take()}; }
-  // Unless `gap` is empty, the result is marked as incomplete for that reason, and the command exits with 1.
+  Answer take(const Verdict& verdict) {
+    json.key("complete").boolean(verdict.unchecked().empty());
+    return {format_table(rows), json.end_object().take(), kDone, verdict};
+  }
+  // Unless `gap` is empty, the verdict is incomplete for that reason.
   Answer take_unless_incomplete(const std::string& gap) {
-    json.key("complete").boolean(gap.empty());
-    if (gap.empty()) return take();
-    print_notice("INCOMPLETE: " + gap);
-    rows.push_back({"complete", "NO"});
-    Answer answer = take();
-    answer.exit_code = kFailed;
-    return answer;
+    Verdict verdict;
+    if (!gap.empty()) verdict.omit(gap);
+    return take(verdict);
   }
 
   std::vector<TextRow> rows;

@@ -77,12 +77,11 @@ Answer plan_answer(const deploy::Plan& plan) {
   Lines lines;
   add_steps(lines, plan.steps);
   add_findings(lines, plan);
-  const bool has_failed =
-      !plan.errors.empty() || !plan.unknown.empty() || std::ranges::any_of(plan.steps, &deploy::Step::is_refused);
+  const Verdict verdict = deploy::verdict_of(plan);
   if (!plan.steps.empty())
     lines.push_back(fmt::format("plan {}: {}", plan.digest, count_of(plan.steps.size(), "step")));
-  else if (!has_failed) lines.emplace_back("nothing to do");
-  return {join_lines(lines), deploy::json_of(plan), has_failed ? kFailed : kDone};
+  else if (verdict.has_passed()) lines.emplace_back("nothing to do");
+  return {join_lines(lines), deploy::json_of(plan), kDone, verdict};
 }
 
 Answer apply_answer(const deploy::ApplyResult& result) {
@@ -129,8 +128,9 @@ Answer status_answer(const deploy::Status& status) {
   add_findings(lines, status.plan);
   if (!status.plan.steps.empty()) lines.emplace_back("`hanse deploy apply` would take these steps:");
   add_steps(lines, status.plan.steps);
-  if (status.is_clean()) lines.emplace_back("the hosts match the file");
-  return {join_lines(lines), deploy::json_of(status), status.is_clean() ? kDone : kNotConverged};
+  const Verdict verdict = status.verdict();
+  if (verdict.has_passed()) lines.emplace_back("the hosts match the file");
+  return {join_lines(lines), deploy::json_of(status), verdict.has_passed() ? kDone : kNotConverged, verdict};
 }
 
 std::string progress_line(const deploy::Progress& progress) {

@@ -40,7 +40,7 @@ Answer host_check_answer(const deploy::CheckReport& report) {
                                 ? "no problems found"
                                 : fmt::format("{} error{}, {} warning{}", errors, errors == 1 ? "" : "s", warnings,
                                               warnings == 1 ? "" : "s"));
-  return {text, deploy::json_of(report), report.has_errors() ? kFailed : kDone};
+  return {text, deploy::json_of(report), kDone, report.verdict()};
 }
 
 // The lines are printed here, so that the notices on standard error follow them on a terminal.

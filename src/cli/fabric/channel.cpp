@@ -54,22 +54,17 @@ Result<cli::Answer> channel_join(const std::string& file, const std::string& fol
                      {{"channel", id}});
 }
 
-void list_channels(LocalNetwork& network, const LocalNode& node, cli::Answer& answer, Json& all) {
+void render_channels(const LocalNode& node, const Result<ChannelHeights>& heights, cli::Answer& answer, Json& all) {
   const Settings& settings = node.settings;
   const std::string name = admin::folder_name(node.folder);
   const std::string& organisation = settings.peer ? settings.peer->msp_id : settings.orderer->msp_id;
   const std::string_view role = settings.peer ? node::kPeerRole : node::kOrdererRole;
-  const auto heights = channel_heights(network, node);
   if (!heights) {
-    answer.exit_code = cli::kFailed;
-    answer.text += fmt::format("{}  {}\n", name, heights.error().text);
     all.push_back({{"node", name}, {"role", role}, {"error", heights.error().text}});
     return;
   }
   for (const auto& [id, height] : *heights) {
     if (!height) {
-      answer.exit_code = cli::kFailed;
-      answer.text += fmt::format("{}  {}  {}\n", name, id, height.error().text);
       all.push_back({{"node", name}, {"role", role}, {"channel", id}, {"error", height.error().text}});
       continue;
     }
@@ -81,11 +76,12 @@ void list_channels(LocalNetwork& network, const LocalNode& node, cli::Answer& an
 
 Result<cli::Answer> channel_list(const std::string& folder, const Assignments& signers) {
   const auto network = TRY(LocalNetwork::open(folder, signers));
-  cli::Answer answer;
+  const auto [heights, verdict] = list_channels(*network);
+  cli::Answer answer{.verdict = verdict};
   Json all = Json::array();
-  for (const LocalNode& node : network->nodes()) list_channels(*network, node, answer, all);
+  for (std::size_t i = 0; i < heights.size(); ++i) render_channels(network->nodes()[i], heights[i], answer, all);
   if (all.empty()) answer.text = "no node has joined a channel";
-  answer.json = all.dump();
+  answer.json = Json{{"channels", all}}.dump();
   return answer;
 }
 

@@ -9,6 +9,7 @@
 #include "cli/chain/chain_options.hpp"
 #include "cli/fabric/commands.hpp"
 #include "cli/migration/ethereum_command.hpp"
+#include "cli/parser/skip_option.hpp"
 #include "cli/progress/progress_bar.hpp"
 #include "fabric/query/collation.hpp"
 
@@ -17,9 +18,9 @@ namespace {
 
 constexpr cli::ExitCode kDoesNotMatch{3};
 
-cli::Answer migration_answer(std::string text, const Json& json, bool is_match = true) {
+cli::Answer migration_answer(std::string text, const Json& json, const std::optional<Verdict>& verdict = {}) {
   return {std::move(text), json.dump(-1, ' ', false, Json::error_handler_t::replace),
-          is_match ? cli::kDone : kDoesNotMatch};
+          verdict && verdict->has_failed() ? kDoesNotMatch : cli::kDone, verdict};
 }
 
 Result<cli::Answer> migrate_init(const NodeFromFabricOptions& options) {
@@ -55,7 +56,8 @@ void add_migrate_init(cli::Commands& commands, cli::Command& migrate) {
   cli::add_port_options(app, options->chain);
 }
 
-Result<cli::Answer> migrate_check(const MigrationOptions& options, cli::Format format) {
+Result<cli::Answer> migrate_check(const MigrationOptions& options, const std::vector<std::string>& skipped,
+                                  cli::Format format) {
   cli::ProgressBar bar(format);
   const MigrationReport report = TRY(check_migration(options, bar.on_progress()));
   const auto blocker_count = std::ranges::count_if(report.findings, &MigrationFinding::is_blocker);
@@ -74,7 +76,7 @@ Result<cli::Answer> migrate_check(const MigrationOptions& options, cli::Format f
                            {"height", report.height},
                            {"transactions", report.tx_count},
                            {"findings", findings}},
-                          blocker_count == 0);
+                          report.verdict(skipped));
 }
 
 Result<cli::Answer> migrate_import(const MigrationOptions& options, cli::Format format) {
@@ -105,14 +107,13 @@ Result<cli::Answer> migrate_compare(const MigrationOptions& options, std::uint64
   const bool is_match = result.difference.empty();
   std::string text =
       fmt::format("blocks {} to {} have the same validation codes", result.first_block, result.last_block);
-  text += result.other_has_commit_hash ? " and commit hashes; the last commit hash is " + commit_hash
-                                       : "; the other peer has no commit hash, so the state was not compared";
+  if (result.other_has_commit_hash) text += " and commit hashes; the last commit hash is " + commit_hash;
   return migration_answer(is_match ? text : "the other peer has " + result.difference,
                           {{"first_block", result.first_block},
                            {"last_block", result.last_block},
                            {"commit_hash", commit_hash},
                            {"difference", is_match ? Json() : Json(result.difference)}},
-                          is_match);
+                          result.verdict);
 }
 
 void add_source_options(cli::Command& app, MigrationOptions& options) {
@@ -130,10 +131,12 @@ void add_migrate(cli::Commands& commands) {
   add_migrate_init(commands, migrate);
   const auto options = std::make_shared<MigrationOptions>();
   const auto first_block = std::make_shared<std::uint64_t>(0);
+  const auto skipped = std::make_shared<std::vector<std::string>>();
   cli::Command& check =
       commands.add(migrate, "check", "check a Fabric channel for incompatibilities; exit with status 3 on a blocker",
                    "hanse migrate check mychannel --dir /srv/peer1 --peer peer0.org1.example.com:7051",
-                   [options](cli::Format format) { return migrate_check(*options, format); });
+                   [options, skipped](cli::Format format) { return migrate_check(*options, *skipped, format); });
+  cli::add_skip_option(check, *skipped, {"history"});
   cli::Command& import =
       commands.add(migrate, "import", "replay a Fabric peer's blocks and private data into a stopped Hanse peer",
                    "hanse migrate import mychannel --dir /srv/peer1 --files /var/hyperledger/production",
@@ -144,7 +147,7 @@ void add_migrate(cli::Commands& commands) {
       "hanse migrate compare mychannel --dir /srv/peer1 --peer peer0.org1.example.com:7051",
       [options, first_block](cli::Format format) { return migrate_compare(*options, *first_block, format); });
   for (cli::Command* app : {&check, &import, &compare}) add_source_options(*app, *options);
-  compare.add_option("--from-block", *first_block, "first block to compare (default: the first that both peers have)");
+  compare.add_option("--from-block", *first_block, "first block to compare");
   add_handover(commands, migrate);
 }
 

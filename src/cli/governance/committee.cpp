@@ -61,7 +61,7 @@ Answer render_committee(const CommitteeState& state) {
     json.begin_object().key("number").number(number).key("block").number(past.block);
     json.key("text").text(past.act.to_text()).end_object();
   }
-  return {text, json.end_array().end_object().take()};
+  return {text, json.end_array().end_object().take(), kDone, state.verdict};
 }
 
 // Asks only if standard input is a terminal.

@@ -60,7 +60,7 @@ Result<Answer> show_groups(const GroupTarget& target) {
   }
   Answer answer = render_groups(listing.nodes, json.end_array());
   answer.text += notes;
-  if (!listing.errors.empty()) answer.exit_code = kFailed;
+  answer.verdict = listing.verdict;
   return answer;
 }
 

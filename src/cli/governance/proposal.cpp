@@ -115,7 +115,7 @@ Answer render_proposal(const ProposalReport& report) {
   if (report.detail == ProposalDetail::history) text += history_text(report);
   JsonWriter json;
   write_proposal(json, one, report.committee);
-  return {text + report.warnings, json.take()};
+  return {text + report.warnings, json.take(), kDone, report.verdict};
 }
 
 Answer render_protection(const std::optional<ProposalReport>& report) {
@@ -132,7 +132,7 @@ Answer render_proposals(const ProposalList& list) {
   }
   if (list.proposals.empty())
     text = fmt::format("group {} has no proposals; create one with `hanse proposal new`", list.group);
-  return {text, json.end_array().end_object().take()};
+  return {text, json.end_array().end_object().take(), kDone, list.verdict};
 }
 
 Answer render_signers(bool changed) {
@@ -149,7 +149,7 @@ std::string signers_text(const Governor& governor) {
 
 Answer render_governors(const GovernedGroup& group) {
   const Committee& committee = group.committee;
-  Answer answer{fmt::format("group {} is governed by\n", group.id), {}};
+  Answer answer{fmt::format("group {} is governed by\n", group.id), {}, kDone, group.verdict};
   JsonWriter json;
   json.begin_object().key("group").text(group.id).key("rules").number(std::uint64_t{committee.rules});
   json.key("governors").begin_array();

@@ -6,6 +6,7 @@
 #include "base/hex.hpp"
 #include "cli/client/rpc_options.hpp"
 #include "cli/migration/ethereum_output.hpp"
+#include "cli/parser/skip_option.hpp"
 #include "cli/progress/progress_bar.hpp"
 #include "cli/usage_error.hpp"
 #include "client/key_tools/key_files.hpp"
@@ -23,7 +24,7 @@ struct MoveOptions {
   handover::NewGroup target;
   std::optional<std::int64_t> last_block;
   bool follow = false;
-  std::vector<std::string> signature_files;
+  std::vector<std::string> signature_files, skipped;
   handover::VerifyOptions verify;
 };
 
@@ -64,7 +65,7 @@ Result<Answer> move_check(const MoveOptions& options, Format format) {
   if (!options.old_node.text.empty()) check.old_node = net::with_environment(options.old_node);
   if (!options.target.chain_directory.empty()) check.planned = TRY(handover::planned_genesis_of(options.target)).config;
   const auto migration = TRY(Migration::open(options.directory));
-  return render_with(render_check, handover::check_chain(*migration, check));
+  return render_check(TRY(handover::check_chain(*migration, check)), options.skipped);
 }
 
 Result<Answer> move_manifest(const MoveOptions& options, Format) {
@@ -133,6 +134,7 @@ class MoveVerbs {
                                         "/srv/move --rpc http://127.0.0.1:9545", move_check);
     add_old_node(check);
     add_target(check);
+    add_skip_option(check, options_->skipped, {"old_node", "call", "rpc_methods"});
   }
 
   void add_switch() {

@@ -12,6 +12,10 @@ namespace {
 
 constexpr ExitCode kMoveIsInvalid{3};
 
+Answer with_verdict(std::string text, std::string json, const Verdict& verdict) {
+  return {std::move(text), std::move(json), verdict.has_failed() ? kMoveIsInvalid : kDone, verdict};
+}
+
 void write_texts(JsonWriter& json, const std::vector<std::string>& texts) {
   json.begin_array();
   for (const std::string& text : texts) json.text(text);
@@ -71,7 +75,7 @@ Answer render_import(const replay::ImportResult& result, const replay::Migration
   return {text, json.end_object().take()};
 }
 
-Answer render_check(const handover::CheckReport& report) {
+Answer render_check(const handover::CheckReport& report, const std::vector<std::string>& skipped) {
   constexpr std::array<std::string_view, 3> kSeverities{"blocker", "warning", "unchecked"};
   std::array<std::size_t, kSeverities.size()> counts{};
   std::string text;
@@ -88,7 +92,7 @@ Answer render_check(const handover::CheckReport& report) {
   }
   text += fmt::format("checked blocks 0 to {}, and repeated {} call(s): {} blocker(s), {} warning(s), {} unchecked",
                       report.last_block, report.repeated_calls, counts[0], counts[1], counts[2]);
-  return {text, json.end_array().end_object().take(), counts[0] == 0 ? kDone : kMoveIsInvalid};
+  return with_verdict(text, json.end_array().end_object().take(), report.verdict(skipped));
 }
 
 Answer render_manifest(const handover::Manifest& manifest, const replay::Migration& migration,
@@ -148,13 +152,7 @@ Answer render_comparison(const handover::Comparison& result) {
       "compared {} account(s), {} slot(s), {} block(s), {} transaction(s) with their receipts, and {} log(s): {} "
       "difference(s)",
       result.accounts, result.slots, result.blocks, result.transactions, result.logs, differences.count);
-  if (result.unanswered.count > 0)
-    text += fmt::format(
-        "\nincomplete: {} query(s) were not answered. Use nodes with the whole history. For old receipts, geth needs "
-        "eth_getBlockReceipts or --history.transactions 0 (--txlookuplimit 0 before 1.13)",
-        result.unanswered.count);
-  const ExitCode without_differences = result.unanswered.count == 0 ? kDone : kFailed;
-  return {text, json.end_object().end_object().take(), differences.count == 0 ? without_differences : kMoveIsInvalid};
+  return with_verdict(text, json.end_object().end_object().take(), result.verdict());
 }
 
 Answer render_verification(const handover::Verification& result) {
@@ -167,7 +165,7 @@ Answer render_verification(const handover::Verification& result) {
   write_texts(json.begin_object().key("valid").boolean(is_valid).key("verified"), result.facts);
   write_texts(json.key("assumed"), result.assumptions);
   if (!is_valid) json.key("failure").text(result.failure);
-  return {text, json.end_object().take(), is_valid ? kDone : kMoveIsInvalid};
+  return with_verdict(text, json.end_object().take(), result.verdict());
 }
 
 }  // namespace hanse::cli

@@ -13,7 +13,7 @@ namespace hanse::cli {
 
 Answer render_migration(const replay::Migration& migration, const replay::MigrationStatus& status);
 Answer render_import(const replay::ImportResult& result, const replay::MigrationStatus& status);
-Answer render_check(const handover::CheckReport& report);
+Answer render_check(const handover::CheckReport& report, const std::vector<std::string>& skipped);
 Answer render_manifest(const handover::Manifest& manifest, const replay::Migration& migration,
                        const replay::MigrationStatus& status);
 Answer render_signature(const handover::SignedManifest& result);

@@ -8,6 +8,7 @@
 #include "base/hex.hpp"
 #include "base/text_encoding.hpp"
 #include "base/utc_time.hpp"
+#include "cli/parser/skip_option.hpp"
 #include "client/key_tools/certificate_reports.hpp"
 #include "codec/json_writer.hpp"
 
@@ -69,23 +70,18 @@ Answer render_inspection(const std::vector<CertificateDetails>& certificates) {
 Answer run_listing(const ListingOptions& options) {
   const auto listing = key_tools::find_certificates(options.paths);
   const std::int64_t deadline_s = std::time(nullptr) + options.days.value_or(0) * kSecondsPerDay;
-  Answer answer;
+  Answer answer{.verdict = listing.verdict(options.days ? std::optional(deadline_s) : std::nullopt)};
   JsonWriter json;
   json.begin_object().key("certificates").begin_array();
   for (const auto& [file, one] : listing.certificates) {
     if (options.days && one.valid_until_s > deadline_s) break;
-    if (options.days) answer.exit_code = kFailed;
     answer.text += fmt::format("{}  {:<15}  {}  {}\n", date_of(one.valid_until_s), validity_status(one),
                                printable(file), printable(one.subject));
     begin_certificate(json, one).key("file").text(file).end_object();
   }
   json.end_array().key("problems").begin_array();
-  for (const std::string& problem : listing.problems) {
-    answer.text += fmt::format("error: {}\n", printable(problem));
-    answer.exit_code = kFailed;
-    json.text(problem);
-  }
-  if (answer.text.empty())
+  for (const std::string& problem : listing.problems) json.text(problem);
+  if (answer.text.empty() && listing.problems.empty())
     answer.text =
         fmt::format("no certificate expires before {} ({} checked)", date_of(deadline_s), listing.certificates.size());
   answer.json = json.end_array().end_object().take();
@@ -93,7 +89,7 @@ Answer run_listing(const ListingOptions& options) {
 }
 
 Result<Answer> run_verification(const key_tools::VerificationRequest& request) {
-  const auto chains = TRY(key_tools::verify_certificates(request, std::time(nullptr)));
+  const auto [chains, verdict] = TRY(key_tools::verify_certificates(request, std::time(nullptr)));
   std::string text;
   JsonWriter json;
   json.begin_object().key("chains").begin_array();
@@ -105,14 +101,10 @@ Result<Answer> run_verification(const key_tools::VerificationRequest& request) {
       begin_certificate(json, one).end_object();
     }
     json.end_array().key("revocation_unchecked").begin_array();
-    for (const std::string& subject : unchecked) {
-      text += fmt::format("note: {} may have been revoked; to check, pass its issuer's current list with --crl\n",
-                          printable(subject));
-      json.text(subject);
-    }
+    for (const std::string& subject : unchecked) json.text(subject);
     json.end_array().end_object();
   }
-  return Answer{text, json.end_array().end_object().take()};
+  return Answer{text, json.end_array().end_object().take(), kDone, verdict};
 }
 
 }  // namespace
@@ -136,9 +128,10 @@ void add_certificate_inspection(Commands& commands, Command& certificate) {
       ->required();
 
   const auto request = std::make_shared<key_tools::VerificationRequest>();
-  Command& verify = commands.add(certificate, "verify", "verify a certificate's chain of trust",
-                                 "hanse certificate verify sdk.crt --ca ca.crt --crl crl.pem",
-                                 [request](Format) { return run_verification(*request); });
+  Command& verify =
+      commands.add(certificate, "verify", "verify a certificate's chain of trust, and that it has not been revoked",
+                   "hanse certificate verify sdk.crt --ca ca.crt --crl crl.pem",
+                   [request](Format) { return run_verification(*request); });
   verify.add_option("FILE", request->file, "certificate file in PEM or DER format")->required();
   verify.add_option("--ca", request->root_files, "file containing trusted CA certificates; repeatable")
       ->required()
@@ -147,9 +140,12 @@ void add_certificate_inspection(Commands& commands, Command& certificate) {
       .add_option("--intermediate", request->intermediate_files,
                   "file containing intermediate CA certificates; repeatable")
       ->allow_extra_args(false);
-  verify.add_option("--crl", request->revocation_files, "file containing revocation lists; repeatable")
+  verify
+      .add_option("--crl", request->revocation_files,
+                  "file containing revocation lists, in addition to crl.pem next to each CA file; repeatable")
       ->allow_extra_args(false);
   verify.add_option("--host", request->host, "host name or IP address that the certificate must cover");
+  add_skip_option(verify, request->skipped, {"revocation"});
 }
 
 }  // namespace hanse::cli

@@ -39,7 +39,7 @@ Answer render_device_check(const DeviceCheck& check) {
   if (failures > 0) text += fmt::format("{} call(s) failed and were retried\n", failures);
   json.key("signatures").number(count).key("microseconds_each").number(each_us).key("per_second").number(rate);
   json.key("failures").number(failures);
-  return Answer{std::move(text), json.end_object().take(), failures > 0 ? kFailed : kDone};
+  return Answer{std::move(text), json.end_object().take(), kDone, check.verdict()};
 }
 
 }  // namespace

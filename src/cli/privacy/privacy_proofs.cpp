@@ -155,7 +155,7 @@ Result<Answer> zkp_verify(const PrivacyOptions& options) {
   for (std::size_t i = 0; i < bases.size(); ++i)
     if (!equal(arguments[shape.point_count + 1 + i], bases[i].encoding))
       return fail(Code::bad_signature, "the proof uses different bases; specify the bases you trust with --base");
-  return Answer{"The proof is valid.", R"({"holds":true})"};
+  return Answer{"The proof is valid.", R"({"holds":true})", kDone, Verdict()};
 }
 
 Result<Answer> vrf_new(const PrivacyOptions& options) {
@@ -176,7 +176,9 @@ Result<Answer> vrf_verify(const PrivacyOptions& options) {
   if (!proof) return fail(Code::bad_hex, "invalid proof: {}", proof.error().text);
   const auto value = vrf_value(*key, as_bytes(options.message), *proof);
   if (!value) return fail(Code::bad_signature, "the proof does not match this key and input");
-  return single_value("value", to_hex0x(*value));
+  Answer answer = single_value("value", to_hex0x(*value));
+  answer.verdict = Verdict();
+  return answer;
 }
 
 }  // namespace hanse::cli

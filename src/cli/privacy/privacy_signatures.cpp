@@ -95,7 +95,7 @@ Result<Answer> group_signature_verify(const PrivacyOptions& options) {
   const auto signature = TRY(read_group_signature(options, read.curve));
   TRY(bbs::verify(read.curve, read.keys.public_key, signature, options.message));
   return Answer{"A group member signed the message.",
-                fmt::format(R"({{"holds":true,"signed_bytes":{}}})", options.message.size())};
+                fmt::format(R"({{"holds":true,"signed_bytes":{}}})", options.message.size()), kDone, Verdict()};
 }
 
 Result<Answer> group_signature_open(const PrivacyOptions& options) {
@@ -128,7 +128,7 @@ Result<Answer> ring_verify(const PrivacyOptions& options) {
     return fail(Code::bad_key, "the link tag matches no member; the parameters do not define a prime-order group");
   return Answer{
       fmt::format("Signed by the ring member at index {} (zero-based). Anyone can identify this signer.", *signer),
-      fmt::format(R"({{"holds":true,"signer":{},"tag":"{}"}})", *signer, signature.tag.get_str())};
+      fmt::format(R"({{"holds":true,"signer":{},"tag":"{}"}})", *signer, signature.tag.get_str()), kDone, Verdict()};
 }
 
 }  // namespace hanse::cli

@@ -6,6 +6,7 @@
 
 #include "admin/doctor/doctor_production.hpp"
 #include "base/display/name_list.hpp"
+#include "cli/parser/skip_option.hpp"
 #include "codec/json_writer.hpp"
 
 namespace hanse::cli {
@@ -41,20 +42,19 @@ std::string nodes_sharing(const What& what, std::vector<What> Examined::* list, 
 }
 
 std::string state_of(const Examined& node) {
-  if (node.runs) return "no problems found";
+  if (node.runs) return node.unchecked.empty() ? "no problems found" : "not fully checked";
   return has_error(node) ? "not running" : "not running; nothing prevents it from starting";
 }
 
 }  // namespace
 
 Answer render_diagnosis(const std::vector<Examined>& nodes) {
-  Answer answer;
+  Answer answer{.verdict = verdict_of(nodes)};
   JsonWriter json;
   json.begin_object().key("nodes").begin_array();
   for (const Examined& node : nodes) {
     write_node(json, node);
     for (const Finding& one : node.findings) {
-      if (!one.is_advisory) answer.exit_code = kFailed;
       const std::string names = nodes_sharing(one, &Examined::findings, nodes, node);
       if (names.empty()) continue;
       add_advice(
@@ -77,20 +77,17 @@ void add_doctor(Commands& commands) {
   const auto action = [options](Format) {
     return render_with(render_diagnosis, options->is_for_production
                                              ? examine_for_production(options->folder, options->skipped)
-                                             : examine_folder(options->folder));
+                                             : examine_folder(options->folder, options->skipped));
   };
   Command& app = commands.add(commands.root(), "doctor",
                               "diagnose problems and suggest fixes; exit with status 0 if no problems are found",
                               "hanse doctor /tmp/chain", action);
   app.add_option("DIR", options->folder, "chain, node or service directory")->required();
-  const Option* const production =
       app.add_flag("--production", options->is_for_production,
                    "also check the items of docs/operate/going-live.md, and fail on any warning");
-  app.add_option("--skip", options->skipped, "production checks to omit, separated by commas")
-      ->delimiter(',')
-      ->allow_extra_args(false)
-      ->one_of_ignoring_case(production_check_names())
-      ->needs(production);
+      std::vector<std::string> names = production_check_names();
+      names.insert(names.begin(), kHealthCheck);
+      add_skip_option(app, options->skipped, names);
 }
 
 }  // namespace hanse::cli

@@ -21,7 +21,7 @@ TEST(Doctor, SaysOnceWhatManyNodesHaveInCommon) {
   EXPECT_TRUE(answer.text.contains("node7 and 42 more  error    no_quorum: nothing is decided\n"));
   EXPECT_TRUE(answer.text.contains("node3  warning  disk: it will be full\n                fix: free some space\n"));
   EXPECT_EQ(std::ranges::count(answer.text, '\n'), 8) << answer.text;
-  EXPECT_EQ(answer.exit_code, kFailed);
+  EXPECT_EQ(apply_verdict(answer).exit_code, kFailed);
 }
 
 TEST(Doctor, LinksEachFindingToItsRunbook) {

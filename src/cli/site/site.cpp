@@ -40,10 +40,8 @@ Answer render_processes(const std::vector<ProcessHealth>& processes) {
 Answer render_status(const std::vector<ProcessHealth>& processes) {
   Answer answer = render_processes(processes);
   ProblemSummary summary;
-  for (const ProcessHealth& one : processes) {
-    summary.add(label_of(one.process), one.problems);
-    if (!one.problems.empty()) answer.exit_code = kFailed;
-  }
+  for (const ProcessHealth& one : processes) summary.add(label_of(one.process), one.problems);
+  answer.verdict = verdict_of(processes);
   answer.text += summary.text();
   return answer;
 }

@@ -5,9 +5,9 @@
 #include "base/text_encoding.hpp"
 #include "cli/client/proof.hpp"
 #include "cli/command.hpp"
+#include "cli/parser/skip_option.hpp"
 #include "cli/progress/progress_bar.hpp"
 #include "codec/json_writer.hpp"
-#include "node/archive/files.hpp"
 
 namespace hanse::cli {
 namespace {
@@ -36,20 +36,17 @@ Answer moved_blocks(const node::archive::Outcome& outcome, std::string_view verb
           json.end_object().take()};
 }
 
-Result<Answer> archive_check(const ArchiveRequest& options, ProgressBar& bar) {
-  const auto genesis = TRY(Genesis::load(options.genesis_file));
-  const auto all =
-      TRY(node::archive::check_archive(node::archive::Origin(genesis), options.archive, bar.on_progress()));
+Result<Answer> run_archive_check(const ArchiveRequest& options, ProgressBar& bar) {
+  const auto [group, all, verdict] = TRY(archive_check(options, bar.on_progress()));
   JsonWriter json;
-  json.begin_object().key("group").text(genesis.config.group_id).key("first").number(all.first);
+  json.begin_object().key("group").text(group).key("first").number(all.first);
   json.key("last").number(all.last).key("last_hash").hex(all.last_hash);
   json.key("transactions").number(all.transaction_count).key("files").number(all.file_count);
   std::string text = fmt::format(
       "{}  blocks {} to {} are valid, with {} transaction(s) and their receipts: {} file(s), {}\nBlock {} has hash {}.",
-      genesis.config.group_id, all.first, all.last, all.transaction_count, all.file_count, archive_size(all.bytes),
-      all.last, to_hex0x(all.last_hash));
-  if (all.first > 1) text += fmt::format("\nBlocks before {} are not in this archive.", all.first);
-  return Answer{std::move(text), json.key("file_bytes").number(all.bytes).end_object().take()};
+      group, all.first, all.last, all.transaction_count, all.file_count, archive_size(all.bytes), all.last,
+      to_hex0x(all.last_hash));
+  return Answer{std::move(text), json.key("file_bytes").number(all.bytes).end_object().take(), kDone, verdict};
 }
 
 // Sanitises error messages, which may quote an untrusted file.
@@ -104,9 +101,10 @@ void add_archive(Commands& commands) {
 
   Command& check = commands.add(noun, "check", "verify an archive offline",
                                 "hanse archive check /mnt/archive/group0 --genesis node0/groups/group0/genesis",
-                                archive_action(archive_check, options));
+                                archive_action(run_archive_check, options));
   check.add_option("FILE_OR_DIR", options->archive, "archive file or directory")->required();
   check.add_option("--genesis", options->genesis_file, "a trusted copy of the group's genesis file")->required();
+  add_skip_option(check, options->skipped, {"history"});
 
   Command& restored = commands.add(noun, "restore", "verify an archive and restore its blocks to a node",
                                    "hanse archive restore /tmp/chain/node0 --from /mnt/archive/group0",

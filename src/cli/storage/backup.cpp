@@ -63,23 +63,24 @@ Answer render_backup(const node::BackedUp& all, std::string_view folder, std::st
 
 Result<Answer> run_backup(const std::string& node_folder, const std::string& to, std::optional<std::uint32_t> keep,
                           BackupOptions options, Format format) {
-  TRY(node::attach_to_schedule());
+  options.is_scheduled = TRY(node::attach_to_schedule());
   ProgressBar bar(format);
   options.on_progress = bar.on_progress();
-  if (!keep) return render_backup(TRY(back_up(node_folder, to, bar.notify(), options)), to, "backed up");
-  const RotatedBackup rotated = TRY(rotate_backups(node_folder, to, *keep, options, bar.notify()));
-  Answer answer = render_backup(rotated.contents, rotated.path, "backed up", rotated.deleted);
-  answer.text += rotated.path + "  passed its drill\n";
+  const RotatedBackup written = keep ? TRY(rotate_backups(node_folder, to, *keep, options, bar.notify()))
+                                     : RotatedBackup{to, TRY(back_up(node_folder, to, bar.notify(), options))};
+  Answer answer = render_backup(written.report.contents, written.path, "backed up", written.deleted);
+  if (keep) answer.text += written.path + "  passed its drill\n";
+  answer.verdict = written.report.verdict;
   return answer;
 }
 
 Result<Answer> run_drill(const DrillRequest& request, Format format) {
   ProgressBar bar(format);
   const auto checks = TRY(drill_backup(request, bar.on_progress()));
-  const bool has_passed = std::ranges::all_of(checks, &DrillCheck::is_good);
-  Answer answer{.exit_code = has_passed ? kDone : kFailed};
+  const Verdict verdict = verdict_of(checks);
+  Answer answer{.verdict = verdict};
   JsonWriter json;
-  json.begin_object().key("passed").boolean(has_passed).key("checks").begin_array();
+  json.begin_object().key("passed").boolean(verdict.has_passed()).key("checks").begin_array();
   for (const auto& [subject, is_good, detail] : checks) {
     answer.text += fmt::format("{:<6}  {}: {}\n", is_good ? "ok" : "FAILED", subject, detail);
     json.begin_object().key("subject").text(subject).key("passed").boolean(is_good);

@@ -34,13 +34,12 @@ std::string render_node_encryption(const NodeEncryption& one, JsonWriter& json) 
 }
 
 Answer render_encryption(const std::vector<NodeEncryption>& nodes) {
-  Answer answer;
+  Answer answer{.verdict = verdict_of(nodes)};
   JsonWriter json;
   json.begin_object().key("nodes").begin_array();
   for (const NodeEncryption& one : nodes) {
     answer.text += render_node_encryption(one, json.begin_object());
     json.end_object();
-    if (!is_healthy(one)) answer.exit_code = kFailed;
   }
   answer.json = json.end_array().end_object().take();
   return answer;
@@ -59,7 +58,7 @@ Result<Answer> run_encryption_on(const EncryptionRequest& options, Format format
 Result<Answer> run_encryption_rotate(const EncryptionRequest& options, Format format) {
   ProgressBar bar(format);
   auto answer = render_with(render_encryption, encryption_rotate(options, bar.notify(), bar.on_progress()));
-  if (answer && answer->exit_code == 0)
+  if (answer && answer->verdict.value_or(Verdict()).has_passed())
     answer->text += "Back up each encryption.ini again: older copies cannot decrypt new data.";
   return answer;
 }

@@ -8,6 +8,7 @@
 #include "base/hex.hpp"
 #include "cli/chain/chain_options.hpp"
 #include "cli/parser/risks.hpp"
+#include "cli/parser/skip_option.hpp"
 #include "cli/progress/progress_bar.hpp"
 #include "codec/json_writer.hpp"
 
@@ -19,6 +20,7 @@ struct StorageOptions {
   node::TikvSettings tikv;
   node::RestoreOptions restore;
   admin::PruneOptions prune;
+  std::vector<std::string> skipped;
 
   std::optional<node::TikvSettings> cluster() const {
     return tikv.endpoints.empty() ? std::nullopt : std::optional(tikv);
@@ -37,9 +39,12 @@ std::string render_tikv_store(const kv::TikvStoreInfo& store, JsonWriter& json) 
 std::string render_group_storage(const admin::GroupStorage& group, bool is_on_tikv, JsonWriter& json) {
   std::string text = fmt::format("{}  {} in {}\n", group.group, is_on_tikv ? "journal" : "ledger", group.directory);
   json.begin_object().key("group").text(group.group).key("directory").text(group.directory);
-  const bool is_missing =
-      group.state == node::StoreState::missing || (group.state == node::StoreState::unused && !group.databases.empty());
+  const bool is_missing = group.is_missing();
   if (is_missing) text += fmt::format("{}  that directory is missing; run `hanse doctor` on this node\n", group.group);
+  else if (group.state != node::StoreState::present && group.state != node::StoreState::unused)
+    text += fmt::format("{}  that database is lost or being replaced; run `hanse doctor` on this node\n", group.group);
+  else if (is_on_tikv && group.state == node::StoreState::present && group.databases.empty())
+    text += fmt::format("{}  its ledger is not in this cluster; run `hanse doctor` on this node\n", group.group);
   json.key("missing").boolean(is_missing).key("databases").begin_array();
   for (const auto& [prefix, is_current, is_partial] : group.databases) {
     const char* remark = is_current ? (group.databases.size() > 1 ? " (opened most recently)" : "")
@@ -53,7 +58,7 @@ std::string render_group_storage(const admin::GroupStorage& group, bool is_on_ti
 }
 
 Answer render_storage_status(const admin::StorageStatus& status) {
-  Answer answer{"engine  RocksDB\n"};
+  Answer answer{.text = "engine  RocksDB\n", .verdict = status.verdict};
   JsonWriter json;
   json.begin_object().key("engine").text(status.tikv ? "tikv" : "rocksdb");
   if (const auto& tikv = status.tikv) {
@@ -84,8 +89,9 @@ std::string render_verified_ledger(const std::string& group, const ledger::Verif
 
 Result<Answer> run_storage_verify(const StorageOptions& options, Format format) {
   ProgressBar bar(format);
-  const auto groups = TRY(admin::verify_storage(options.node, options.restore.group, bar.notify(), bar.on_progress()));
-  Answer answer;
+  const auto [groups, verdict] =
+      TRY(admin::verify_storage(options.node, options.restore.group, bar.notify(), bar.on_progress(), options.skipped));
+  Answer answer{.verdict = verdict};
   JsonWriter json;
   json.begin_object().key("groups").begin_array();
   for (const auto& [group, verified] : groups) {
@@ -182,6 +188,7 @@ void add_storage(Commands& commands) {
                    [options](Format format) { return run_storage_verify(*options, format); });
   verify.add_option("DIR", options->node, "node directory")->required();
   verify.add_option("--group", options->restore.group, "verify only this group");
+  add_skip_option(verify, options->skipped, {"history", "state", "channels"});
 
   Command& move =
       commands.add(storage, "move", "move a stopped node's ledgers between RocksDB and TiKV, and verify them",

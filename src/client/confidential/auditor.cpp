@@ -113,6 +113,13 @@ bool Audit::adds_up() const {
   return add_to(total, held) && total == pool && pool <= supply;
 }
 
+Verdict Audit::verdict() const {
+  Verdict verdict;
+  if (!missing_keys.empty()) verdict.omit(describe_missing(missing_keys));
+  else if (!adds_up()) verdict.fail();
+  return verdict;
+}
+
 Result<Audit> audit_token(Token& token, AuditorKeys keys) {
   Audit audit;
   audit.epoch = TRY(token.read_auditor()).epoch;

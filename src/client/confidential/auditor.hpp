@@ -5,6 +5,7 @@
 
 #include <map>
 
+#include "base/verdict.hpp"
 #include "client/confidential/token.hpp"
 #include "client/prover/secret_key.hpp"
 
@@ -30,6 +31,7 @@ struct Audit {
   MissingKeys missing_keys;
 
   bool adds_up() const;
+  Verdict verdict() const;  // Incomplete if a key is missing. Otherwise it passes if the funds add up.
 };
 
 // Decrypts every bucket and hold that the keys can read. Errors: those of Token.

@@ -140,6 +140,11 @@ Result<void> Token::pin_latest_block() {
   const bool is_native = !reader_group_.empty();
   const std::string params =
       is_native ? JsonWriter().begin_array().text(reader_group_).text("").end_array().take() : "[]";
+  // A stale node still tells its block number, but refuses to read the latest state.
+  const std::string token = to_hex0x(address_);
+  TRY(is_native ? reader_.call("getCode",
+                               JsonWriter().begin_array().text(reader_group_).text("").text(token).end_array().take())
+                : reader_.call("eth_getCode", fmt::format(R"(["{}","latest"])", token)));
   Result<std::int64_t> latest;
   const auto has_caught_up = [&] {
     const auto text = reader_.call(is_native ? "getBlockNumber" : "eth_blockNumber", params);

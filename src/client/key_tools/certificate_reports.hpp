@@ -3,6 +3,7 @@
 // Inspects, lists and verifies certificate files, wherever they are stored.
 #pragma once
 
+#include "base/verdict.hpp"
 #include "client/key_tools/certificate_details.hpp"
 
 namespace hanse::key_tools {
@@ -18,6 +19,9 @@ struct FoundCertificate {
 struct CertificateListing {
   std::vector<FoundCertificate> certificates;  // by expiry, earliest first
   std::vector<std::string> problems;           // files that could not be read
+
+  // Omits the files that could not be read, and fails if a certificate expires by the deadline.
+  Verdict verdict(std::optional<std::int64_t> deadline_s) const;
 };
 
 // Searches directories recursively for files named *.crt, *.cer, *.cert, *.der or *.pem.
@@ -27,10 +31,17 @@ struct VerificationRequest {
   std::string file;  // may also contain intermediate CAs
   std::vector<std::string> root_files, intermediate_files, revocation_files;
   std::string host;
+  std::vector<std::string> skipped = {};
+};
+
+struct Verification {
+  std::vector<VerifiedChain> chains;
+  Verdict verdict;  // Omits each certificate that no current list covers, unless `skipped` has "revocation".
 };
 
 // Returns a chain for each certificate in the file that is not a CA, or for the first one if all are CAs.
+// Like a node, it also reads the given CAs' revocation lists from crl.pem next to each CA file.
 // Errors: those of inspect_certificates() and verify_chain().
-Result<std::vector<VerifiedChain>> verify_certificates(const VerificationRequest& request, std::int64_t now_s);
+Result<Verification> verify_certificates(const VerificationRequest& request, std::int64_t now_s);
 
 }  // namespace hanse::key_tools

@@ -222,10 +222,14 @@ Result<Outcome> contract_deploy(const ContractRequest& options, const Notify& no
 Result<Outcome> contract_send(const ContractRequest& options) {
   auto prepared = TRY(prepare(options));
   prepared.group = accept_risks(std::move(prepared.group), options.accepted);
-  const bool checks_code = options.checks_code || (prepared.order.to && is_fisco_built_in(*prepared.order.to));
+  const bool is_built_in = prepared.order.to && is_fisco_built_in(*prepared.order.to);
+  const bool checks_code = options.checks_code || is_built_in;
   prepared.order.needs_output = checks_code;
   prepared.order.gas_limit_max = options.gas_limit_max;
   auto outcome = TRY(sign_and_send(*prepared.group, options, std::move(prepared.order)));
+  if (is_built_in && outcome.is_repeat && outcome.output.empty())
+    return fail(Code::not_found, "transaction {} was executed, but the node does not show its return value",
+                outcome.transaction_hash);
   if (const auto why = checks_code ? refusal_in(outcome.output) : std::nullopt)
     return fail(Code::refused, "transaction {} returned an error code in block {}: {}", outcome.transaction_hash,
                 outcome.block_number, *why);

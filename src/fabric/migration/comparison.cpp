@@ -9,6 +9,7 @@ namespace hanse::fabric {
 
 Result<Comparison> compare_ledgers(LedgerSource& own, LedgerSource& other, std::uint64_t first,
                                    const OnProgress& on_progress) {
+  constexpr std::uint64_t kLagBlocksMax = 10;  // Peers that follow a busy channel are rarely at the same height.
   Comparison result{std::max({first, own.first_block(), other.first_block()})};
   const std::uint64_t end = std::min(own.height(), other.height());
   if (result.first_block >= end)
@@ -28,6 +29,14 @@ Result<Comparison> compare_ledgers(LedgerSource& own, LedgerSource& other, std::
                             : fmt::format("a different block {}", number);
     stage.advance();
   }
+  if (!result.difference.empty()) result.verdict.fail();
+  if (result.first_block > first)
+    result.verdict.omit(fmt::format(
+        "a peer has no blocks before {0}; to compare only the rest, pass `--from-block {0}`", result.first_block));
+  if (result.difference.empty() && !result.other_has_commit_hash && result.last_block > 0)
+    result.verdict.omit("the other peer has no commit hash, so the state was not compared");
+  if (other.height() > end + kLagBlocksMax)
+    result.verdict.omit(fmt::format("the Hanse peer does not have blocks {} to {} yet", end, other.height() - 1));
   return result;
 }
 

@@ -3,6 +3,7 @@
 // Compares the blocks, validation codes and commit hashes of two peers.
 #pragma once
 #include "base/progress.hpp"
+#include "base/verdict.hpp"
 #include "fabric/migration/ledger_source.hpp"
 
 namespace hanse::fabric {
@@ -12,6 +13,8 @@ struct Comparison {
   std::string commit_hash;                        // Of `last_block` at `own`.
   bool other_has_commit_hash = false;
   std::string difference;  // What the other peer has instead, or "".
+  Verdict verdict =
+      {};  // Omits the state without commit hashes, and the blocks from `first` on that a peer has pruned.
 };
 
 // Compares all blocks from `first` on that both have. Errors: not_found (there are none), those of the sources.

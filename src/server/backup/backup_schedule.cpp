@@ -174,14 +174,14 @@ void BackupSchedule::run(const std::stop_token& stop) {
   }
 }
 
-Result<void> attach_to_schedule() {
+Result<bool> attach_to_schedule() {
   constexpr int kNiceness = 10;  // The kernel derives the disk priority from it.
   const char* const node = std::getenv(kScheduleVariable);
-  if (node == nullptr) return {};
+  if (node == nullptr) return false;
   if (::prctl(PR_SET_PDEATHSIG, SIGKILL) != 0 || std::to_string(::getppid()) != node)
     return fail(Code::refused, "the node that scheduled this backup has ended");
   ::setpriority(PRIO_PROCESS, 0, kNiceness);  // If it fails, a backup at normal priority is better than none.
-  return {};
+  return true;
 }
 
 }  // namespace hanse::node

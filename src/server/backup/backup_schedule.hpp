@@ -50,6 +50,7 @@ class BackupSchedule {
 // Call this at the start of a backup command. If a schedule has started the process, it lowers the process's priority
 // and makes it die with the node. Otherwise the backup could lock the directory and keep the node from restarting.
 // Errors: refused (the node has already ended).
-Result<void> attach_to_schedule();
+// Returns false if no schedule has started this process.
+Result<bool> attach_to_schedule();
 
 }  // namespace hanse::node

@@ -174,7 +174,7 @@ Result<std::uint64_t> verify_state(const LedgerView& view, const commitment::Tri
 }  // namespace
 
 Result<VerifiedLedger> verify_ledger(const LedgerView& view, const OnProgress& on_progress) {
-  VerifiedLedger verified{view.head().number, view.head().header};
+  VerifiedLedger verified{.number = view.head().number, .block = view.head().header, .first_kept = first_kept(view)};
   TRY(view.has_state());
   TRY(verify_headers(view, on_progress));
   const Numbers imported{0, view.genesis_number() - 1}, ordered{view.genesis_number() + 1, verified.number};

@@ -13,6 +13,7 @@ struct VerifiedLedger {
   Hash block;
   std::optional<Hash> state_root;  // Unset if the group has no state trie, so that its state could not be checked.
   std::uint64_t state_entry_count = 0;
+  BlockNumber first_kept = 1;  // The ledger lacks the transactions and receipts of earlier blocks.
 };
 
 // Checks the chain of headers, that each kept block has its other parts, and the latest state against the state root.

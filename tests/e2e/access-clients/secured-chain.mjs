@@ -48,7 +48,7 @@ export class SecuredChain {
       });
     }
     chain.start();
-    await until('the chain can commit', 30_000, () => self.succeeds(['chain', 'status', chain.dir, '--check'], self.environment()));
+    await until('the chain can commit', 30_000, () => self.succeeds(['chain', 'status', chain.dir], self.environment()));
     return self;
   }
 

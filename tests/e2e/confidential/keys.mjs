@@ -13,7 +13,7 @@ import { expectFailure, kFarFuture } from './life.mjs';
 export function incomplete(cash, ...args) {
   const { status, stdout, stderr } = cash.attempt(...args, '-o', 'json');
   assert.equal(status, 1, stderr);
-  assert.match(stderr, /INCOMPLETE/);
+  assert.equal(JSON.parse(stdout).verdict, 'incomplete');
   assert.equal(JSON.parse(stdout).complete, false);
   return JSON.parse(stdout);
 }
@@ -61,7 +61,8 @@ function replaceStolenKey(cash) {
   assert.deepEqual(reconcile(cash, 'test2'), { isClean: false, matched: 1, unreadable: 1 });
 
   cash.run('test3', 'release', open);
-  assert.equal(incomplete(cash, ...asOwner('balance', 'test2')).amount, '15.5');
+  const partial = incomplete(cash, ...asOwner('balance', 'test2'));
+  assert.deepEqual([partial.amount, partial.readable_amount], [null, '15.5']);
   cash.run('test2', 'transfer', 'test3', '0.5');
   cash.json(...asOwner('refresh', 'old-test2', 'test2'));
   assert.equal(cash.balance('test2'), '22');
@@ -74,7 +75,7 @@ function recoverLostKeys(cash) {
   retireKey(cash, 'test1');
   const [, ...approval] = cash.attempt(...replaceKey(cash, 'test1')).stderr.match(/'(approveKey\S+)' (0x\w+) (0x\w+)/);
   cash.send(cash.token, ...approval);
-  assert.equal(incomplete(cash, ...replaceKey(cash, 'test1')).amount, '0');
+  assert.equal(incomplete(cash, ...replaceKey(cash, 'test1')).readable_amount, '0');
   cash.json(...recover('test1', 'test1'));
   expectFailure(cash, /is not frozen/, ...recover('test3', 'test1'));
   cash.send(cash.token, 'setFrozen(address,bool,string)', 'test3', 'true', 'lost key');
@@ -89,8 +90,9 @@ function loseAuditorKey(cash) {
   const keys = cash.withKeys(cash.setAuditor());
   for (const account of ['test1', 'test2']) cash.run(account, 'refresh');
   hold(cash, 'test1', 'test1', '70');
-  const { accounts, holds } = incomplete(cash, 'confidential', 'audit', ...keys);
-  assert.deepEqual(accounts.map((/** @type {any} */ one) => [one.amount, one.held, one.unreadable]), [['7.99', '70', 1], ['22', '0', 0], ['0', '0', 0]]);
+  const { accounts, holds, balances } = incomplete(cash, 'confidential', 'audit', ...keys);
+  assert.deepEqual(accounts.map((/** @type {any} */ one) => [one.amount, one.held, one.unreadable]), [[null, null, 1], ['22', '0', 0], ['0', '0', 0]]);
+  assert.deepEqual([balances, accounts[0].readable_amount, accounts[0].readable_held], [null, '7.99', '70']);
   assert.deepEqual(holds.map((/** @type {any} */ one) => [one.from, one.amount]), [[accounts[0].account, null], [accounts[0].account, '70']]);
   cash.run('test3', 'release', cent);
   cash.send(cash.token, 'setFrozen(address,bool,string)', 'test2', 'true', 'order');

@@ -75,7 +75,7 @@ export async function checkUnansweredQueries(move, lastOldBlock) {
   const run = (verb, ...args) => move.chain.jsonLater(...migrate(verb, move.dir, '--rpc', `http://127.0.0.1:${server.address().port}`, ...args));
   try {
     replaced = { eth_call: failure };
-    const { findings, repeated_calls: repeated } = await run('check');
+    const { findings, repeated_calls: repeated } = await run('check', '--skip', 'call,rpc_methods');
     assert.equal(repeated, 0);
     assert.ok(findings.some(({ severity, text }) => severity === 'unchecked' && /^transaction 0x.*Internal error/.test(text)));
 

@@ -36,7 +36,7 @@ async function move(chain, network, application) {
   chain.start();
   console.log(`${network.protocol}: moved after block ${last} in ${((now() - began) / 1000).toFixed(1)} s`);
 
-  console.log(chain.run(...migrate('check', migration.dir, '--rpc', network.url(0))));
+  console.log(chain.run(...migrate('check', migration.dir, '--rpc', network.url(0), '--skip', 'call')));
   console.log(chain.run(...migrate('compare', migration.dir, '--rpc', network.url(0), '--with', chain.web3(0))));
   const answers = await recordAnswers(network, last);
   await assertSameHistory(chain.web3(3), answers);

@@ -160,7 +160,7 @@ async function checkPayments(context, cash, source) {
   assert.equal(modeOf(join(files.directory, 'csv')), 0o700);
   await expectExport(files, 1, /: 0 differences\nINCOMPLETE: .* not in the sample/, 'verify', '--sample', '5');
 
-  cash.send(ethers.toBeHex(0x1005, 20), 'setContractStatus(address,bool)', cash.token, 'true', '--check-code');
+  cash.send(ethers.toBeHex(0x1005, 20), 'setContractStatus(address,bool)', cash.token, 'true');
   assert.match(cash.attempt('confidential', 'audit', ...cash.withKeys(...cash.auditors)).stderr, /Contract is frozen/);
   await expectExport(member, 0, /stopped/, 'run', '--to-block', 'latest');
 }

@@ -22,7 +22,7 @@ export const run = () => acceptChannel('fabric, roles', { nodes: 3, orderers: 2,
     return assert.match(`${answer.status} ${await answer.text()}`, pattern) ?? true;
   });
   for (const i of [0, 1, kPeer]) await answers(i, /^200/);
-  const listed = () => chain.json('channel', 'list', '--dir', chain.dir).map(one => `${one.node} ${one.role} ${one.blocks}`);
+  const listed = () => chain.report('channel', 'list', '--dir', chain.dir).channels.map(one => `${one.node} ${one.role} ${one.blocks}`);
   assert.deepEqual(listed(), ['node0 orderer 1', 'node1 orderer 1', 'node2 peer 1']);
 
   for (const i of [0, 1]) chain.run('chain', 'stop', node(i));

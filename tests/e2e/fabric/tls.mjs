@@ -61,7 +61,7 @@ export const run = () => acceptChannel('fabric, tls', { nodes: 3, prepare }, asy
   chain.stop();
   chain.start();
   for (const channel of channels) await until(`${channel} continues`, kWithinMs, () => command('chaincode', 'invoke', 'basic', 'InitLedger', '--channel', channel));
-  assert.equal((await command('channel', 'list')).length, 6);
+  assert.equal((await command('channel', 'list')).channels.length, 6);
   const network = new Network(descriptor);
   try {
     await checkClients(network, network.peers[0].address, network.orgs[0].tls.ca, '/protos.Deliver/Deliver');

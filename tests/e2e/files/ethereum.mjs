@@ -31,7 +31,7 @@ export const kEthereum = {
     'migrate ethereum manifest move --chain encrypted/moved',
     ...kLastValidators.map(i => ({ line: `migrate ethereum sign move --key validator${i}.key -o json`, after: remember(`signature${i}`, 'file') })),
     `migrate ethereum switch move --chain encrypted/moved ${kSignatures}`, 'chain start encrypted/moved',
-    `migrate ethereum check move ${kOldNode}`, `migrate ethereum compare move ${kOldNode} --with {url} --with-token-file moved.key`,
+    `migrate ethereum check move ${kOldNode} --skip rpc_methods`, `migrate ethereum compare move ${kOldNode} --with {url} --with-token-file moved.key`,
     'proposal new encrypted/moved setting tx_count_limit 2000', `proof make moved.proof ${kOldNode}`,
     `migrate ethereum verify --genesis {recorded}/genesis.json --file {recorded}/blocks.rlp --manifest move/manifest.json --proof moved.proof --dir replay ${kSignatures}`,
     'proposal signers encrypted/moved {payee}', 'chain stop encrypted/moved',

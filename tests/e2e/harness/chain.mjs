@@ -131,15 +131,17 @@ export class Chain {
     noteStarted(this);
     return this.run('chain', 'start', this.dir);
   }
-  status() { return this.json('chain', 'status', this.dir).nodes; }
+  // As json(), for a command that reports on a chain which may be unwell: any verdict is accepted, but no error.
+  report(...args) {
+    const { stdout, stderr } = spawnSync(this.program, [...args, '-o', 'json'], { encoding: 'utf8' });
+    assert(stdout.startsWith('{') && !stdout.startsWith('{"error":'), `hanse ${args.join(' ')}: ${stdout}${stderr}`);
+    return JSON.parse(stdout);
+  }
+  status() { return this.report('chain', 'status', this.dir).nodes; }
   async chainId(group = 'group0') { return (await rpc(this.native(0), 'getGroupInfo', group)).chainID; }
   pids() { return this.status().map(node => node.pid); }
-  // The nodes and services of the Pro sites in a folder. `site status` fails while one of them is unwell, and still tells.
-  processes(folder = this.dir) {
-    const { stdout, stderr } = spawnSync(this.program, ['site', 'status', folder, '-o', 'json'], { encoding: 'utf8' });
-    assert(stdout.includes('"processes"'), `site status: ${stdout}${stderr}`);
-    return JSON.parse(stdout).processes.sort((a, b) => a.folder.localeCompare(b.folder));
-  }
+  // The nodes and services of the Pro sites in a folder.
+  processes(folder = this.dir) { return this.report('site', 'status', folder).processes.sort((a, b) => a.folder.localeCompare(b.folder)); }
   services(i) { return this.form === 'air' ? [] : this.processes(i === undefined ? this.dir : join(this.dir, `node${i}`)).filter(one => one.role !== 'node'); }
   allPids() { return [...this.pids(), ...this.services().map(one => one.pid)]; }
   web3(i) { return `http://127.0.0.1:${this.ports.web3 + i}`; }

@@ -31,7 +31,7 @@ export class Organisation {
   get web3() { return `http://${this.machine.host}:8545`; }
   run(...args) { return this.machine.run(hanse, ...args); }
   async json(...args) { return JSON.parse(await this.run(...args, '-o', 'json')); }
-  async status(node = 0) { return (await this.json('chain', 'status', this.dir)).nodes[node]; }
+  async status(node = 0) { return JSON.parse(await this.run('chain', 'status', this.dir, '-o', 'json').catch(({ stdout }) => stdout)).nodes[node]; }
   becomes(role, node = 0) { return until(`${this.name} is ${role}`, 60_000, async () => (await this.status(node)).role === role); }
   // A page of the node for its operator: status and text.
   async page(name) {

@@ -35,7 +35,7 @@ await scenario('inspect reads a certificate in every encoding', () => {
 });
 
 await scenario('verify follows a chain, and names the certificate at fault', () => {
-  const verify = ['certificate', 'verify', '--ca', 'pki/root.crt'];
+  const verify = ['certificate', 'verify', '--ca', 'pki/root.crt', '--skip', 'revocation'];
   const bundle = write('bundle.pem', read('pki/server.crt') + read('pki/branch.crt'));
   for (const host of ['server.example', '127.0.0.1']) {
     assert.deepEqual(subjectsOf(json(...verify, bundle, '--host', host).chains[0].certificates), ['CN=server', 'CN=branch', 'CN=root']);
@@ -53,11 +53,11 @@ await scenario('verify notices a revoked intermediate CA, and says what it could
   const asRoot = `ca -config ${settings} -cert pki/root.crt -keyfile pki/root-key.pem`;
   const verify = ['certificate', 'verify', 'pki/server.crt', '--ca', write('cas.pem', read('pki/branch.crt') + read('pki/root.crt'))];
   openssl(`${asRoot} -gencrl -crldays 1 -out empty.crl`);
-  assert.deepEqual(json(...verify, '--crl', 'empty.crl').chains[0].revocation_unchecked, ['CN=server,O=银行']);
+  assert.deepEqual(json(...verify, '--crl', 'empty.crl', '--skip', 'revocation').chains[0].revocation_unchecked, ['CN=server,O=银行']);
   openssl(`${asRoot} -revoke pki/branch.crt`);
   openssl(`${asRoot} -gencrl -crldays 1 -out revoked.crl`);
   expectFailure(/CN=branch.* has been revoked/, ...verify, '--crl', 'revoked.crl');
-  assert.equal(json(...verify.with(4, 'pki/branch.crt')).chains[0].certificates.length, 2, 'an intermediate CA can be trusted alone');
+  assert.equal(json(...verify.with(4, 'pki/branch.crt'), '--skip', 'revocation').chains[0].certificates.length, 2, 'an intermediate CA can be trusted alone');
 });
 
 await scenario("verify checks a chain's P-256 and SM2 certificates and their revocation", () => {
@@ -67,7 +67,7 @@ await scenario("verify checks a chain's P-256 and SM2 certificates and their rev
   const names = ['sdk', 'sm_sdk', 'sm_ensdk'];
   assert.deepEqual(names.map(name => json(...verify(name)).chains[0].certificates[0].key), ['EC prime256v1', 'EC SM2', 'EC SM2']);
   json('certificate', 'revoke', 'chain', 'payments');
-  for (const name of names) expectFailure(/CN=payments has been revoked/, ...verify(name), '--crl', 'chain/ca/crl.pem');
+  for (const name of names) expectFailure(/CN=payments has been revoked/, ...verify(name));
   expectFailure(/not signed by any of the given CAs/, 'certificate', 'verify', 'pki/branch.crt', '--ca', 'pki/root.crt', '--crl', 'chain/ca/crl.pem');
 });
 
@@ -76,5 +76,5 @@ await scenario('list reports expiry, and fails on a damaged file', () => {
   assert.equal(attempt(['certificate', 'list', 'pki', '--expires-within', 5]).status, 0);
   assert.doesNotMatch(expectFailure(/days left +pki\/server\.crt/, 'certificate', 'list', 'pki', '--expires-within', 30), /root/);
   write('pki/cut.crt', read('pki/root.crt').slice(0, 300));
-  expectFailure(/error: pki\/cut\.crt/, 'certificate', 'list', 'pki', '--expires-within', 5);
+  expectFailure(/INCOMPLETE: pki\/cut\.crt/, 'certificate', 'list', 'pki', '--expires-within', 5);
 });

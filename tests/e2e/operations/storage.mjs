@@ -125,7 +125,7 @@ export const storageProcedures = {
       await network.start(node);
     },
   },
-  verifyStorage: { targets: network => network.nodes, run: (network, node) => network.run('storage', 'verify', node.dir) },
+  verifyStorage: { targets: network => network.nodes, run: (network, node) => network.run('storage', 'verify', node.dir, '--skip', 'history,channels') },
   // The node may refuse to start. If it does start, it must still have its ledger.
   startWithWrongEngine: {
     targets: network => network.nodes.filter(hasOneStore),

@@ -44,7 +44,7 @@ function withWrongClock(directory, days) {
 /** Returns the faults by name. @param {Chain} chain @param {Signer[]} signers @param {(bound: number) => number} below */
 function faultsOf(chain, signers, below) {
   const killNodes = async (/** @type {number[]} */ indexes) => {
-    const { nodes } = await chain.jsonLater('chain', 'status', chain.dir);
+    const { nodes } = await chain.jsonLater('chain', 'status', chain.dir).catch(({ stdout }) => JSON.parse(stdout));
     for (const index of indexes) process.kill(nodes[index].pid, 'SIGKILL');
     await sleep(200 + below(800));
     await chain.jsonLater('chain', 'start', chain.dir);
@@ -68,7 +68,7 @@ function faultsOf(chain, signers, below) {
     },
     // The proxies return some of this node's responses while it catches up.
     async stale() {
-      const { nodes } = await chain.jsonLater('chain', 'status', chain.dir);
+      const { nodes } = await chain.jsonLater('chain', 'status', chain.dir).catch(({ stdout }) => JSON.parse(stdout));
       process.kill(nodes[3].pid, 'SIGSTOP');
       await sleep(1000 + below(2000));
       process.kill(nodes[3].pid, 'SIGCONT');

@@ -73,7 +73,7 @@ export const unreachablePeer = {
     const [peer, node] = [net.victim, net.nodes.at(-1)];
     await net.crash(peer);
     await diagnose(book, 1, node, new RegExp(`127.0.0.1:${peer.p2pPort}`));
-    assert.match((await book.step(2, { DIR: peer.dir })).stdout, /once the node is started/);
+    assert.match((await book.step(2, { DIR: peer.dir }, { statuses: [1] })).stdout, /once the node is started/);
     await net.run(`hanse chain start ${peer.dir}`);
   },
 };
@@ -108,7 +108,7 @@ export const expiringCertificate = {
 export const genesisMismatch = {
   section: 'runbooks/consensus.md#genesis-mismatch',
   async run(book, net) {
-    const list = async () => (await book.step(1, net.victim.names)).stdout;
+    const list = async () => (await book.step(1, net.victim.names, { statuses: [1] })).stdout;
     await net.run(`hanse chain stop ${net.victim.dir}`);
     const correct = await list();
     const undo = edit(net, net.victim, 'groups/group0/genesis', text => text.replace(/^(tx_count_limit = )\d+/m, '$177'));

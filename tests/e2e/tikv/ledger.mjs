@@ -13,7 +13,7 @@ export const journalOf = folder => join(folder, 'groups/group0/journal');
 export const clusterOptions = ({ address, tlsFiles = [] }) => ['--tikv', address, ...(keyspace ? ['--tikv-keyspace', keyspace] : []),
   ...tlsFiles.flatMap((file, i) => [kTlsOptions[i], file])];
 export const moveToTikv = (chain, folder, cluster) => chain.jsonLater('storage', 'move', folder, '--to', 'tikv', ...clusterOptions(cluster));
-export const databasesOf = async (chain, folder) => (await chain.jsonLater('storage', 'status', folder)).groups[0].databases;
+export const databasesOf = async (chain, folder) => (await chain.jsonLater('storage', 'status', folder).catch(({ stdout }) => JSON.parse(stdout))).groups[0].databases;
 export const prefixOf = async (chain, folder) => (await databasesOf(chain, folder)).find(one => one.current).prefix;
 export const heightAt = async url => Number(await rpc(url, 'eth_blockNumber'));
 export const load = (chain, i, count) => chain.jsonLater('bench', 'erc20', '--rpc', chain.web3(i), '--txs', String(count));

@@ -7,7 +7,7 @@ import { readdirSync } from 'node:fs';
 import { request } from 'node:https';
 import { rpc, until } from '../../e2e/harness/chain.mjs';
 import { runInterrupted } from '../../e2e/harness/interrupt.mjs';
-import { json, kNative, portOptions, read, run, waitForSync, write } from './workspace.mjs';
+import { json, kNative, portOptions, read, report, run, waitForSync, write } from './workspace.mjs';
 
 const kFounders = ['bank-a', 'bank-b'];
 
@@ -48,7 +48,7 @@ const groupStatus = {
   },
   read: async () => ({
     running: (await rpc(kNative, 'getGroupList')).groupList,
-    listed: json('group list bank-a').groups.map(({ group, status, digest }) => ({ group, status, digest })),
+    listed: report('group list bank-a').groups.map(({ group, status, digest }) => ({ group, status, digest })),
   }),
   async resume() {
     run('group start bank-a paused');

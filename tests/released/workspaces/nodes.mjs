@@ -36,7 +36,7 @@ const snapshotJoin = {
   async resume() {
     run('transfer test1 1ether --from test0 --rpc http://127.0.0.1:8546');
     assert.equal((await waitForSync('joined')).block_number, Number(await rpc(kWeb3, 'eth_blockNumber')));
-    run('storage verify joined/node1');
+    run('storage verify joined/node1 --skip history');
     run('chain stop joined');
   },
 };

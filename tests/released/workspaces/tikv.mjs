@@ -6,13 +6,13 @@ import { cpSync, readFileSync, readdirSync, rmSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { hanse, until } from '../../e2e/harness/chain.mjs';
 import { runInterrupted } from '../../e2e/harness/interrupt.mjs';
-import { json, kTimeoutMs, kWorkspace, run, start, waitForSync, withServer } from './workspace.mjs';
+import { json, kTimeoutMs, kWorkspace, report, run, start, waitForSync, withServer } from './workspace.mjs';
 
 const kPort = 2379, kSecondPort = 2389, kOriginal = `${kWorkspace}/original/node0`, kCopy = 'copy/node0';
 
 const withMock = (directory, port, body) =>
   withServer({ program: join(dirname(hanse), 'tikv-double'), port, command: `-pd 127.0.0.1:${port} -kv 127.0.0.1:${port + 1} -dir ${directory}` }, body);
-const listLedgers = node => json(`storage status ${node}`).groups[0].databases;
+const listLedgers = node => report(`storage status ${node}`).groups[0].databases;
 
 // No command shows raw entries, but the mock's write-ahead log has all that were written since the mock started.
 const readMockLog = () => readdirSync('tikv/rows').filter(name => name.endsWith('.log')).map(name => readFileSync(`tikv/rows/${name}`, 'latin1')).join('');

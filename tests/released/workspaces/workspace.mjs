@@ -66,6 +66,9 @@ export function verifyExport(config) {
   return report;
 }
 
+// As json(), whatever the command's verdict.
+export const report = command => JSON.parse(spawnSync(hanse, [...argvOf(command), '-o', 'json'], { encoding: 'utf8', timeout: 3 * kTimeoutMs }).stdout);
+
 // Starts a program. `output` collects its standard output and standard error, and `ended` resolves to its exit status.
 export function start(command, program = hanse) {
   const child = spawn(program, argvOf(command));
@@ -118,7 +121,7 @@ export const portOptions = offset => `--p2p-port ${30300 + offset} --rpc-port ${
 export async function waitForSync(...directories) {
   let nodes;
   await until(`the nodes of ${directories} are in sync`, kTimeoutMs, () => {
-    nodes = directories.flatMap(directory => json(`chain status ${directory}`).nodes);
+    nodes = directories.flatMap(directory => report(`chain status ${directory}`).nodes);
     return nodes.every(node => node.block_hash && node.block_hash === nodes[0].block_hash && node.peers === nodes.length - 1 && !isBehind(node));
   });
   return nodes[0];

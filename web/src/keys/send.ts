@@ -84,8 +84,7 @@ export function orderOf(to: string, entry: Entry, values: Value[], value?: bigin
 }
 
 export function builtInOrder(to: string, entry: Entry, values: Value[]): Order {
-  const order = orderOf(to, entry, values);
-  return { ...order, command: `${order.command} --check-code`, answersCode: true };
+  return { ...orderOf(to, entry, values), answersCode: true };
 }
 
 interface Fields extends Call {

@@ -186,6 +186,14 @@ class Surveyor {
 
 bool CheckReport::has_errors() const { return std::ranges::any_of(findings, &CheckFinding::is_error); }
 
+hanse::Verdict CheckReport::verdict() const {
+  hanse::Verdict verdict;
+  if (has_errors()) verdict.fail();
+  for (const CheckedHost& host : hosts)
+    if (!host.is_checked) verdict.omit(fmt::format("the host {} was not checked", host.name));
+  return verdict;
+}
+
 Result<CheckReport> check_deployment(const Deployment& deployment) {
   auto archives = TRY(hash_archives(deployment));
   for (const auto& [archive, sha256] : archives) TRY(check_release_trusted(deployment, archive, sha256));
@@ -195,7 +203,7 @@ Result<CheckReport> check_deployment(const Deployment& deployment) {
 
 std::string json_of(const CheckReport& report) {
   JsonWriter json;
-  json.begin_object().key("ok").boolean(!report.has_errors()).key("hosts").begin_array();
+  json.begin_object().key("ok").boolean(report.verdict().has_passed()).key("hosts").begin_array();
   for (const CheckedHost& host : report.hosts) {
     json.begin_object().key("name").text(host.name).key("checked").boolean(host.is_checked);
     json.key("summary").text(host.summary).end_object();

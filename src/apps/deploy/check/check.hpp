@@ -4,6 +4,7 @@
 #pragma once
 
 #include "apps/deploy/file/deployment.hpp"
+#include "base/verdict.hpp"
 
 namespace hanse::deploy {
 
@@ -29,6 +30,7 @@ struct CheckReport {
   CheckFindings findings;          // by host in the file's order, then those of the whole deployment
 
   bool has_errors() const;
+  hanse::Verdict verdict() const;  // Warnings do not fail it.
 };
 
 // Checks all hosts in parallel, which takes several seconds. It unpacks the agent on a host that has none, and leaves

@@ -91,7 +91,7 @@ std::string json_of(const ApplyResult& result) {
 
 std::string json_of(const Status& status) {
   JsonWriter json;
-  json.begin_object().key("organisation").text(status.organisation).key("clean").boolean(status.is_clean());
+  json.begin_object().key("organisation").text(status.organisation).key("clean").boolean(status.verdict().has_passed());
   json.key("processes").begin_array();
   for (const ProcessStatus& process : status.processes) write_process(json, process);
   json.end_array().key("groups").begin_array();

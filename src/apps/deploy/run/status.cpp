@@ -64,10 +64,20 @@ std::map<std::string, std::string> node_names(const LocalState& local) {
 
 }  // namespace
 
-bool Status::is_clean() const {
-  return plan.steps.empty() && plan.errors.empty() && plan.unknown.empty() && plan.unhealthy.empty() &&
-         plan.waiting.empty() && plan.drift.empty() &&
-         std::ranges::all_of(processes, [](const ProcessStatus& process) { return process.problems.empty(); });
+hanse::Verdict verdict_of(const Plan& plan) {
+  hanse::Verdict verdict;
+  if (!plan.errors.empty() || std::ranges::any_of(plan.steps, &Step::is_refused)) verdict.fail();
+  for (const std::string& host : plan.unknown) verdict.omit(host);
+  for (const std::string& process : plan.unhealthy) verdict.omit(process);
+  return verdict;
+}
+
+hanse::Verdict Status::verdict() const {
+  hanse::Verdict verdict = verdict_of(plan);
+  if (!plan.steps.empty() || !plan.waiting.empty() || !plan.drift.empty()) verdict.fail();
+  for (const ProcessStatus& process : processes)
+    if (!process.problems.empty()) verdict.fail();
+  return verdict;
 }
 
 Result<Status> deployment_status(const Deployment& deployment, bool verifies_releases) {

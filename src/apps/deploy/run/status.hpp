@@ -4,6 +4,7 @@
 #pragma once
 
 #include "apps/deploy/plan/plan.hpp"
+#include "base/verdict.hpp"
 
 namespace hanse::deploy {
 
@@ -32,9 +33,13 @@ struct Status {
   std::map<std::string, std::string> node_names;  // by node ID, for all organisations whose requests are here
   Plan plan;
 
-  // Returns true if the hosts match the file and every process is ready.
-  bool is_clean() const;
+  // Passes if the hosts match the file and every process is ready.
+  hanse::Verdict verdict() const;
 };
+
+// Fails if the plan cannot run. Omits hosts that were not observed, and processes that are not ready, whose view of the
+// chain may be stale.
+hanse::Verdict verdict_of(const Plan& plan);
 
 // Verifying releases makes every host hash their files. Errors: those of plan_deployment().
 Result<Status> deployment_status(const Deployment& deployment, bool verifies_releases = true);

@@ -30,6 +30,16 @@ Result<Findings> run_quick_checks(const replay::Migration& migration, const Grou
 
 }  // namespace
 
+Verdict CheckReport::verdict(const std::vector<std::string>& skipped) const {
+  Verdict verdict;
+  for (const Finding& one : findings) {
+    if (one.severity == Severity::blocker) verdict.fail();
+    if (one.severity == Severity::unchecked && std::ranges::count(skipped, one.kind) == 0)
+      verdict.omit(fmt::format("{0} was not fully checked; apply the remedy, or pass `--skip {0}`", one.kind));
+  }
+  return verdict;
+}
+
 Result<CheckReport> check_chain(const replay::Migration& migration, const CheckOptions& options) {
   const auto status = TRY(migration.status());
   const ledger::LedgerView& view = *migration.writer().view();

@@ -5,6 +5,7 @@
 
 #include "apps/migration/handover/finding.hpp"
 #include "apps/migration/replay/migration.hpp"
+#include "base/verdict.hpp"
 #include "net/client/server_url.hpp"
 
 namespace hanse::handover {
@@ -19,6 +20,9 @@ struct CheckReport {
   BlockNumber last_block = 0;
   std::uint64_t repeated_calls = 0;
   Findings findings;  // By severity, blockers first.
+
+  // Fails on a blocker, and omits the unchecked findings whose kind is not in `skipped`.
+  Verdict verdict(const std::vector<std::string>& skipped) const;
 };
 
 // Fails if an old node is given, and is down or lacks the state of the last imported block.

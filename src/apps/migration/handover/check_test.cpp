@@ -123,8 +123,8 @@ TEST(Check, ReportsASupplyAbove256Bits) {
 TEST(Check, SaysWhatItCouldNotCheck) {
   const TestImport import(R"("0xbb00000000000000000000000000000000000000": {"balance": "0"})");
   const Findings findings = check_chain(*import.migration, {}).value().findings;
-  EXPECT_EQ(kinds_of(findings, Severity::unchecked), "node_settings old_node");
-  EXPECT_EQ(kinds_of(findings, Severity::warning), "block_period fork empty_accounts");
+  EXPECT_EQ(kinds_of(findings, Severity::unchecked), "old_node");
+  EXPECT_EQ(kinds_of(findings, Severity::warning), "block_period fork node_settings empty_accounts");
   const SwitchedState state(*import.migration->writer().view());
   EXPECT_FALSE(state.get(state::account_key(Address{{0xbb}})).value().has_value());
 }
@@ -152,7 +152,7 @@ TEST(RuleFindings, FollowFromTheOldRulesAndTheirUse) {
     Status status{.rules = {.fork = replay::Fork::prague}, .validators = {Address()}};
     change(status);
     const Findings findings = find_rule_differences({.chain_id = 1}, status, config);
-    EXPECT_EQ(kinds_of(findings, Severity::warning), kinds);
+    EXPECT_EQ(kinds_of(findings, Severity::warning), std::string(kinds) + " node_settings");
     EXPECT_EQ(kinds_of(findings, Severity::blocker), "");
   }
   EXPECT_EQ(kinds_of(find_rule_differences({}, {}, config), Severity::blocker), "no_validators chain_id");

@@ -188,6 +188,17 @@ class NodeComparer {
 
 }  // namespace
 
+Verdict Comparison::verdict() const {
+  Verdict verdict;
+  if (differences.count > 0) verdict.fail();
+  if (unanswered.count > 0)
+    verdict.omit(
+        fmt::format("{} query(s) were not answered. Use nodes with the whole history. For old receipts, geth needs "
+                    "eth_getBlockReceipts or --history.transactions 0 (--txlookuplimit 0 before 1.13)",
+                    unanswered.count));
+  return verdict;
+}
+
 Result<Comparison> compare_nodes(const replay::Migration& migration, const net::ServerUrl& old_url,
                                  const net::ServerUrl& new_url, const OnProgress& on_progress) {
   if (old_url.text == new_url.text) return fail(Code::bad_request, "the old and the new node have the same URL");

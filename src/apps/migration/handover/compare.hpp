@@ -5,6 +5,7 @@
 
 #include "apps/migration/handover/differences.hpp"
 #include "apps/migration/replay/migration.hpp"
+#include "base/verdict.hpp"
 #include "net/client/server_url.hpp"
 
 namespace hanse::handover {
@@ -13,6 +14,8 @@ struct Comparison {
   std::uint64_t accounts = 0, slots = 0, blocks = 0, transactions = 0, logs = 0;
   Differences differences;
   Differences unanswered;  // The queries that a node could not answer. The comparison is incomplete if there are any.
+
+  Verdict verdict() const;
 };
 
 // Compares each imported account and slot with the old node at the last block and with the new node at its genesis

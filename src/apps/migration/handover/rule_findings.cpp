@@ -142,9 +142,10 @@ Findings find_rule_differences(const replay::ChainConfig& chain, const replay::M
                      "all private contracts are left behind",
                      status.totals.private_transactions),
          "keep the old nodes as an archive, and deploy private contracts again in separate groups"});
-  findings.push_back({Severity::unchecked, "node_settings",
-                      "account and node allowlists, plugins and authentication are in the old nodes' own settings",
-                      "recreate them as an access policy; see docs/operate/access-control.md"});
+  findings.push_back(
+      {Severity::warning, "node_settings",
+       "account and node allowlists, plugins and authentication are in the old nodes' own settings, which do not move",
+       "recreate them as an access policy; see docs/operate/access-control.md"});
   return findings;
 }
 

@@ -8,6 +8,7 @@
 
 #include "base/progress.hpp"
 #include "base/result.hpp"
+#include "base/verdict.hpp"
 
 namespace hanse::handover {
 
@@ -24,6 +25,12 @@ struct Verification {
   std::vector<std::string> assumptions;  // What was taken from the genesis file, and cannot be verified.
   std::vector<std::string> facts;        // What was verified, in order.
   std::string failure;                   // Empty if the whole path is valid.
+
+  Verdict verdict() const {
+    Verdict verdict;
+    if (!failure.empty()) verdict.fail();
+    return verdict;
+  }
 };
 
 // Invalid evidence is a failure in the result. An error means that the verification could not run, such as with io.

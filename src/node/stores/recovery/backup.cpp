@@ -64,7 +64,7 @@ Result<Sums> sums_in(const fs::path& folder, const OnProgress& on_progress) {
   std::error_code error;
   for (fs::recursive_directory_iterator at(folder, error), end; !error && at != end; at.increment(error)) {
     if (at->path().filename() == "lost+found") at.disable_recursion_pending();
-    if (at->is_directory() || at->path().filename() == kSums) continue;
+    if (std::error_code ignored; at->is_directory(ignored) || at->path().filename() == kSums) continue;
     sums[at->path().lexically_relative(folder).string()] = TRY(sum_of(at->path()));
     stage.advance(total_file_bytes(at->path()));
   }

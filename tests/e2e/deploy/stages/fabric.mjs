@@ -71,7 +71,7 @@ async function commitTransactions(operator) {
     assert.match(await createAsset(operator, channel, 'first'), /is valid, in block/);
     assert.match(await run(operator, 'chaincode', 'query', 'basic', 'ReadAsset', 'first', '--channel', channel), /Riga/);
   }
-  const listed = JSON.parse(await run(operator, 'channel', 'list', '-o', 'json')).map(row => `${row.node} ${row.channel}`);
+  const listed = JSON.parse(await run(operator, 'channel', 'list', '-o', 'json')).channels.map(row => `${row.node} ${row.channel}`);
   assert.deepEqual(listed.filter(row => row.endsWith('audit')), ['node1 audit', 'node2 audit', 'node3 audit']);
   await withContracts(operator, async contracts => {
     await contracts[3].submitTransaction('CreateAsset', 'second', 'red', '1', 'Visby', '5');
@@ -174,7 +174,7 @@ async function admitPeerOfAnotherOrganisation(operator, hosts) {
   copyFileSync(join(operator.directory, 'fabric/audit.block'), join(other.directory, 'audit.block'));
   await other.expect([0, 3], 'apply');
   await other.waitUntilClean();
-  const heights = async one => JSON.parse(await run(one, 'channel', 'list', '-o', 'json')).find(row => row.channel === 'audit').blocks;
+  const heights = async one => JSON.parse(await run(one, 'channel', 'list', '-o', 'json')).channels.find(row => row.channel === 'audit').blocks;
   await until('bank B has all blocks', 30_000, async () => await heights(other) === await heights(operator));
 }
 
