@@ -45,7 +45,7 @@ Result<exporter::TablePtr> find_table(const Ledger& ledger, const std::string& n
 bool compares_currencies(const Rules& rules) {
   const auto is_currency = [&](std::size_t field) {
     const std::string column = column_key(rules.fields[field].file_column);
-    if (rules.amount.currency_column.empty()) return std::ranges::contains(kCurrencyColumns, column);
+    if (rules.amount.currency_column.empty()) return std::ranges::count(kCurrencyColumns, column) > 0;
     return column == column_key(rules.amount.currency_column);
   };
   return std::ranges::all_of(rules.matches, [&](const MatchRule& rule) {

@@ -345,7 +345,7 @@ Result<void> read_fields_and_matches(ConfigFile& config, Rules& rules) {
     const bool is_paired = !field.file_column.empty() && !field.chain_column.empty();
     field.checks_damage &= is_paired;
     const auto uses_field = [&](const MatchRule& rule) {
-      return std::ranges::contains(rule.keys, i) || std::ranges::contains(rule.compared, i);
+      return std::ranges::count(rule.keys, i) > 0 || std::ranges::count(rule.compared, i) > 0;
     };
     if (!is_paired || std::ranges::any_of(rules.matches, uses_field)) continue;
     for (MatchRule& rule : rules.matches) rule.compared.push_back(i);

@@ -132,7 +132,7 @@ void BlockPuller::track_head() {
 void BlockPuller::probe_orderer(const HeadTracker::Probe& probe) {
   const ChannelConfig& config = *state_.config;
   std::vector<std::string> addresses;
-  for (const Organisation& one : config.orderers) addresses.append_range(one.addresses);
+  for (const Organisation& one : config.orderers) std::ranges::copy(one.addresses, std::back_inserter(addresses));
   if (addresses.empty()) return;
   const auto client =
       context_.dialer.client(addresses[probe.orderer % addresses.size()], config.tls_authorities(config.orderers));

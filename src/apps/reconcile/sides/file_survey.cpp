@@ -145,7 +145,7 @@ class FileSurveyor {
       if (word.empty()) continue;
       const std::string_view codes = currencies_in_word(std::string_view(word));
       if (is_expected && !codes.empty()) file_.currencies.emplace(codes);
-      is_expected = !needs_label || std::ranges::contains(kCurrencyColumns, column_key(std::string_view(word)));
+      is_expected = !needs_label || std::ranges::count(kCurrencyColumns, column_key(std::string_view(word))) > 0;
     }
   }
 
@@ -284,7 +284,7 @@ class FileSurveyor {
     if (header_.names.size() == 1) return data;
     if (std::ranges::any_of(cells.first(SavedRow::kFee), has_text)) {
       const bool has_only_amounts = std::ranges::none_of(cells.subspan(SavedRow::kTime), has_text);
-      return has_only_amounts && std::ranges::contains(rules_.file.total_labels, "") ? total : data;
+      return has_only_amounts && std::ranges::count(rules_.file.total_labels, "") > 0 ? total : data;
     }
     if (rules_.amount.file_column.empty() || std::ranges::count_if(row.cells, has_text) > 1) return data;
     return is_ignored(row) ? title : remark;

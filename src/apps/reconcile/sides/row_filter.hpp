@@ -71,7 +71,7 @@ FilterResult apply_filters(const std::vector<Condition>& conditions, const Rules
     if (is_true && (is_list || (condition.pattern && !has_error))) evidence = Evidence::named;
     const bool is_range = !is_list && !condition.pattern;
     if (condition.effect <= Condition::Effect::exclude && evidence == Evidence::read &&
-        (is_range || std::ranges::contains(listed_columns, condition.columns[0])))
+        (is_range || std::ranges::count(listed_columns, condition.columns[0]) > 0))
       evidence = Evidence::named;
     if (condition.effect == Condition::Effect::list_others) {
       if (is_true && evidence == Evidence::named) listed_columns.push_back(condition.columns[0]);
