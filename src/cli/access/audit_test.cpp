@@ -63,7 +63,7 @@ TEST_F(AuditCommand, VerifyComparesHeads) {
   EXPECT_EQ(run({"verify", node, "--head", "3"}), kUsage);
 }
 
-TEST_F(AuditCommand, VerifyFailsAfterALossUntilItIsAcknowledged) {
+TEST_F(AuditCommand, VerifyFailsAfterALossUntilItIsAcknowledgedAndSkipped) {
   ASSERT_TRUE(auth::append_audit_event(path, {}));
   std::filesystem::remove_all(path);
   for (const std::string& directory : {node, path + "/"}) {
@@ -73,7 +73,9 @@ TEST_F(AuditCommand, VerifyFailsAfterALossUntilItIsAcknowledged) {
   EXPECT_EQ(run({"acknowledge", node, "--reason", " "}), kUsage);
   EXPECT_EQ(run({"acknowledge", node, "--reason", "INC-1"}), kDone);
   EXPECT_NE(search().at(0).event.caller, "");
-  EXPECT_EQ(run({"verify", node}), kDone);
+  EXPECT_EQ(run({"verify", node}), kFailed);
+  EXPECT_TRUE(output.contains("INCOMPLETE")) << output;
+  EXPECT_EQ(run({"verify", node, "--skip", "history"}), kDone);
   EXPECT_TRUE(output.contains("acknowledged losses: 1")) << output;
 }
 

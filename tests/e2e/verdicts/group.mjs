@@ -107,7 +107,7 @@ async function writeHistory(chain) {
 function valuesOf(chain, i) {
   write(`export${i}.ini`, readFileSync('export.ini', 'utf8').replace(chain.web3(1), chain.web3(i)));
   write(`rules${i}.ini`, `[source]\nurl = ${chain.web3(i)}\n[chain]\ntable = transactions\n[chain.only]\nto_address = ${kPayee}
-[field.payee]\nfile = Payee\nchain = to_address\n[amount]\nfile = Amount\nchain = value\ndecimals = 0\n[match.payee]\nkeys = payee\n`);
+[field.payee]\nfile = Payee\nchain = to_address\n[amount]\nfile = Amount\nchain = value\ncurrency = none\n[match.payee]\nkeys = payee\n`);
   return { node: join(chain.dir, `node${i}`), web3: chain.web3(i), native: chain.native(i), export: `export${i}.ini`, rules: `rules${i}.ini` };
 }
 
