@@ -70,7 +70,7 @@ async function groups(site) {
   expectOutput(1, /hanse group join .* --no-proposal --node node0 --node node1`/, 'group', 'new', chain.dir, 'trade', '--open', '--node', 'node0,node1');
   await whileStopped(() => {
     chain.run('group', 'join', chain.dir, genesis, '--no-proposal', '--node', 'node0', '--node', 'node1');
-    expectOutput(0, /group trade has no database yet/, 'backup', node, join(chain.dir, '../early-backup'));
+    expectOutput(1, /INCOMPLETE: group trade has no database yet/, 'backup', node, join(chain.dir, '../early-backup'));
   });
   await whileStopped(() => chain.run('group', 'stop', node, 'trade'));
 
