@@ -66,7 +66,7 @@ struct ModelChain {
 
   Network network;
   Prng prng;
-  bool has_ids, has_faults = true, is_frozen = false;
+  bool has_ids, has_faults = true, is_frozen = false, is_stale = false;
   std::uint64_t rejected_value = UINT64_MAX, balance = 1'000'000;
   std::vector<std::vector<Hash>> blocks{1};
   std::vector<std::uint64_t> nonces{0};  // after each block
@@ -89,7 +89,7 @@ class ModelNode final : public Node {
   Result<ChainIdentity> identify() override { return ChainIdentity(); }
 
   Result<Status> status(const Address& /*account*/) override {
-    if (chain_.has_fault(15)) return fail(Code::not_current, "stale");
+    if (chain_.is_stale || chain_.has_fault(15)) return fail(Code::not_current, "stale");
     Status status{.head = visible_head(),
                   .chain_id = chain_.network.chain_id,
                   .balance = chain_.balance,

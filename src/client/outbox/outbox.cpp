@@ -252,8 +252,9 @@ Result<bool> Outbox::advance(const std::optional<std::string>& only_id) {
   const bool was_waiting = is_waiting();
   if (!was_waiting) progress_ms_ = options_.clock();
   if (auto begun = begin_round(); !begun) {
+    if (node_ && begun.error().code == Code::not_current) TRY(read_outcomes());
     switch_node(std::move(begun.error()));
-    return false;
+    return has_progressed_;
   }
   TRY(read_receipts());
   TRY(read_records());
@@ -263,6 +264,25 @@ Result<bool> Outbox::advance(const std::optional<std::string>& only_id) {
   if (node_ && options_.nodes.size() > 1 && (problem_ || options_.clock() - progress_ms_ >= kStallMs))
     switch_node(problem_.value_or(Error{Code::timeout, fmt::format("node {} commits nothing", node_index_ + 1)}));
   return has_progressed_;
+}
+
+// A stale node cannot say that a payment is unpaid, but what it has executed is final. A transaction that removes a
+// node from its group makes that node stale.
+Result<void> Outbox::read_outcomes() {
+  std::vector<std::string> ids;
+  std::vector<Hash> hashes;
+  for (const Payment& payment : store_->open_payments().all()) {
+    if (!payment.slot) continue;
+    if (payment.slot->has_id) ids.push_back(payment.id);
+    else std::ranges::transform(payment.slot->attempts, std::back_inserter(hashes), &Attempt::hash);
+  }
+  if (!hashes.empty()) TRY(apply_receipts(node_->receipts(hashes)));
+  if (ids.empty()) return {};
+  const std::vector<Lookup> found = node_->look_up(options_.account, ids);
+  return update([&](OpenPayments& open) {
+    for (std::size_t i = 0; i < ids.size(); ++i)
+      if (found[i] && *found[i]) open.apply_lookup(round_, ids[i], *found[i]);
+  });
 }
 
 Result<void> Outbox::read_records() {

@@ -72,6 +72,7 @@ class Outbox {
   Result<void> update(const std::function<void(OpenPayments&)>& change);
   Result<void> add_one(OpenPayments& open, Payment request, Result<Added>& result);
   Lookup find_in_ledger(const std::string& id);
+  Result<void> read_outcomes();
   Result<void> read_records();
   Result<void> read_receipts();
   std::vector<std::pair<std::string, Estimate>> estimate();

@@ -114,6 +114,21 @@ struct World {
   std::map<std::string, std::pair<State, std::optional<Hash>>> outcomes;
 };
 
+TEST(Outbox, ReadsAnOutcomeFromANodeThatHasBecomeStale) {
+  for (const TransactionKind kind : {TransactionKind::web3, TransactionKind::native}) {
+    for (const bool has_ids : {false, true}) {
+      World world(kind, 1, has_ids);
+      world.chain.has_faults = false;
+      ASSERT_TRUE(world.add(0, "leave"));
+      world.advance(0);
+      world.chain.mine();
+      world.chain.is_stale = true;
+      world.advance(0);
+      EXPECT_EQ(world.process(0).find("leave").value().value_or(Payment()).state, State::succeeded) << has_ids;
+    }
+  }
+}
+
 TEST(Outbox, TheChainHasEverySuccessfulPaymentOnceAndNoOther) {
   std::map<State, std::size_t> counts;
   for (std::uint64_t seed = 1; seed <= 16; ++seed) {

@@ -127,13 +127,13 @@ class Web3Node final : public RpcNode {
         payment_request(account, kProbeId)};
     const auto responses = ask_each(requests, std::identity());
     Status status;
+    status.has_ids = TRY(has_ids(responses[6]));  // It comes first, because it recognises a stale node.
     status.head = static_cast<BlockNumber>(TRY(read_number(responses[0].result)));
     status.nonce = TRY(read_number(responses[1].result));
     status.pending_nonce = std::max(status.nonce, TRY(read_number(responses[2].result)));
     status.gas_price = TRY(read_amount(responses[3].result));
     status.chain_id = TRY(read_amount(responses[4].result)).limbs[0];
     status.balance = TRY(read_amount(responses[5].result));
-    status.has_ids = TRY(has_ids(responses[6]));
     return status;
   }
 
