@@ -12,7 +12,7 @@ import { userInfo } from 'node:os';
 import { join } from 'node:path';
 import { pipeline } from 'node:stream';
 import { Socket, allLogs, callWith, configureRpc, kAccessDenied, sendReload } from './harness/access.mjs';
-import { accept, freePorts, hanse, until } from './harness/chain.mjs';
+import { accept, freePorts, hanse, suspend, until } from './harness/chain.mjs';
 import { startEtcd } from './harness/site/servers.mjs';
 
 /** @typedef {import('./harness/chain.mjs').Chain} Chain */
@@ -299,6 +299,19 @@ await accept('a new chain passes each production check that needs no decision', 
   const { port } = /** @type {import('node:net').AddressInfo} */ (tunnel.address());
   await assert.rejects(chain.jsonLater('block', 'show', '0', '--rpc', `http://127.0.0.1:${port}`), (/** @type {any} */ error) => /API key or token/.test(error.stdout + error.stderr));
   tunnel.close();
+
+  // The CA's client certificates are credentials. A node's certificate is not, because the node may have been removed.
+  const statusWith = async (/** @type {string} */ files) => {
+    const [cert, key] = ['crt', 'key'].map(extension => readFileSync(join(chain.dir, `${files}.${extension}`)));
+    const tls = { cert, key, ca: readFileSync(join(chain.dir, 'ca/ca.crt')), servername: 'node0' };
+    return (await callWith(`https://127.0.0.1:${chain.ports.rpc}`, { tls }, 'getBlockNumber', 'group0', '')).status;
+  };
+  assert.deepEqual([await statusWith('sdk/sdk'), await statusWith('node3/conf/tls')], [200, 401]);
+
+  // A frozen node does not hold up the commands that any node can serve.
+  const [frozen] = chain.pids();
+  await suspend(frozen);
+  try { expectOutput(0, /is governed by/, 'proposal', 'governors', chain.dir); } finally { process.kill(frozen, 'SIGCONT'); }
 });
 
 // No machine has this address (RFC 5737), so a node that passes the guard fails to bind it and exits.

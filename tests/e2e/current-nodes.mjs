@@ -43,6 +43,7 @@ async function expectOnlyOldBlocks(chain, known) {
   }
   assert.deepEqual(faults, []);
   await assert.rejects(rpc(url, 'eth_getBlockByNumber', '0x100', false), kStale);
+  await assert.rejects(rpc(url, 'eth_getLogs', { fromBlock: '0x100', toBlock: '0x100' }), kStale);
   await assert.rejects(rpc(url, 'hanse_getPayment', payee, 'INV-1'), kStale);
   for (const query of [['call', payee, '0x'], ['getCode', payee], ['getTransactionReceipt', kUnknown], ['getBlockHashByNumber', 256]])
     await assert.rejects(rpc(chain.native(0), query[0], 'group0', '', ...query.slice(1)), { ...kStale, code: 10109 });

@@ -85,7 +85,7 @@ async function checkResumes(command) {
 async function interrupted() {
   const base = await freePorts(23000, 48), second = createBank('b', base + 16), third = createBank('c', base + 32);
   run('org new work --name a');
-  for (const command of [`node request work --host 127.0.0.1 ${portOptions(base)}`, `chain assemble work work/a-node0.request ${second}`,
+  for (const command of [`node request work --host 127.0.0.1 --remote-clients open ${portOptions(base)}`, `chain assemble work work/a-node0.request ${second}`,
     `org trust work ${third}`, 'org distrust work c', 'client new work payments', 'certificate new-authority work',
     'certificate revoke work payments', 'client renew work payments', 'certificate renew work --new-key', 'certificate distrust work a-ca'])
     await checkResumes(command);

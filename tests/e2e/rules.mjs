@@ -39,7 +39,8 @@ async function holds(chain, isNative) {
   const block = await timeOf(receipt.blockNumber);
   seen({ from: 'web3 transaction', value: await rpc(web3, 'eth_getStorageAt', contract, '0x0', 'latest'), block });
   seen({ from: 'eth_call', value: await rpc(web3, 'eth_call', { to: contract }, receipt.blockNumber), block });
-  seen({ from: 'native call', value: (await rpc(native, 'call', 'group0', '', contract, '0x')).output, block });
+  const calledAt = Date.now(), present = Number((await rpc(native, 'call', 'group0', '', contract, '0x')).output);
+  assert(present >= Math.floor(calledAt / unit) && present <= Math.max(Date.now(), block) / unit, `a native call sees the time ${present}, ${rules}`);
   seen({ from: 'trace', value: (await rpc(web3, 'debug_traceTransaction', hash, { tracer: 'callTracer' })).output, block });
   const shown = BigInt((await rpc(web3, 'eth_getBlockByNumber', receipt.blockNumber, false)).timestamp);
   assert(shown === BigInt(Math.floor(block / 1000)), 'JSON-RPC of Ethereum speaks of seconds everywhere');

@@ -67,7 +67,7 @@ function useGroup(shell, bits) {
   shell.refuses('group join jury bob.key', /bob.key already exists/);
   const signature = shell.run(`group sign jury ${message} --key bob.key`);
   shell.save('signature', signature.replace(/.{76}/g, '$&\n'));
-  same(shell.json(`group verify jury signature ${message}`), { holds: true, signed_bytes: 64 });
+  same(shell.json(`group verify jury signature ${message}`), { holds: true, signed_bytes: 64, verdict: 'passed', unchecked: [] });
   same(shell.run(`group open jury signature ${message}`), certificates[1]);
   shell.refuses(`group verify jury signature ${message.repeat(5)}`, /cover only the first/);
   shell.refuses('group verify jury signature rejected', /invalid for this message and group/);
@@ -115,7 +115,7 @@ function useProofs(shell) {
   shell.run(`zkp verify knowledge - ${ownBases}`, withOwnBases);
   return ['either seven again zero', 'either zero six zero', 'knowledge six', 'format six', 'sum six seven sum', 'product six seven product', 'equality six'].map(line => {
     const [kind] = line.split(' '), proof = shell.run(`zkp prove ${line}`);
-    same(shell.json(`zkp verify ${kind} -`, proof), { holds: true });
+    same(shell.json(`zkp verify ${kind} -`, proof), { holds: true, verdict: 'passed', unchecked: [] });
     shell.refuses(`zkp verify ${kind} -`, /invalid for these points/, proof.replace(/^\w+/, commitments[4]));
     return `${kind} yes ${proof.replaceAll('\n', ' ')}`;
   });

@@ -76,6 +76,7 @@ Credential credential_of(const net::HttpRequest& request, Port port, std::span<c
   if (request.certificate) {
     credential.certificate = request.certificate->issuer + "/" + common_name_in(request.certificate->subject);
     credential.is_certificate_direct = request.certificate->is_issuer_listed;
+    credential.is_server_certificate = request.certificate->is_for_server;
   }
   return credential;
 }

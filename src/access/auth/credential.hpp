@@ -20,6 +20,7 @@ struct Credential {
   std::string address = {};            // The client's IP address, also behind a trusted proxy.
   bool is_private = false;             // It came over TLS, over loopback or from a trusted proxy.
   bool is_malformed = false;           // It has an `Authorization` header, but no token.
+  bool is_server_certificate = false;  // The certificate may belong to a node, even to one that was removed.
 };
 
 // The token is taken from `Authorization` (Bearer, or the password of Basic), or from a path that ends in /key/TOKEN.

@@ -125,7 +125,8 @@ Result<PrincipalPtr> Directory::find_certificate(const Credential& credential) c
     return fail(Code::refused, "the certificate {} was issued by an intermediate CA; add that CA to the port's CA file",
                 name);
   }
-  if (policy_.certificate_role) return make({"certificate:" + name, policy_.certificate_role}, kCertificateLabel);
+  if (policy_.certificate_role && !credential.is_server_certificate)
+    return make({"certificate:" + name, policy_.certificate_role}, kCertificateLabel);
   if (policy_.anonymous_role) return find_anonymous(credential);
   return fail(Code::refused, "the certificate {} is not listed for any client in the access policy", name);
 }

@@ -61,7 +61,9 @@ struct GroupState : RunningGroup {
 Result<GroupState> query_state(const std::string& id, const net::ServerUrl& url) {
   GroupState group{{id, url, TRY(ask_members(url, id))}};
   // The new key looks like an offline member without blocks, until the command restarts the node with it.
-  group.client = client::accept_risks(TRY(client::connect_native(url, id)), {Risk::outage, Risk::data_loss});
+  // The node is stale from the block that removes its old key.
+  auto connection = TRY(client::connect_native(url, id, client::IfStale::read_local_head));
+  group.client = client::accept_risks(std::move(connection), {Risk::outage, Risk::data_loss});
   if (TRY(is_governed(*group.client))) group.committee = TRY(ask_committee(*group.client));
   return group;
 }

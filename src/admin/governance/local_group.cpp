@@ -7,6 +7,7 @@
 #include "admin/governance/signed_act.hpp"
 #include "admin/layout/chain_config.hpp"
 #include "admin/process/node_pair.hpp"
+#include "admin/process/stale_node.hpp"
 #include "node/config/group_status.hpp"
 
 namespace hanse::admin {
@@ -19,9 +20,16 @@ bool LocalGroup::has_sealer(const NodeId& node) const {
 
 Result<LocalGroup> find_local_group(const std::string& folder, const std::string& id) {
   auto nodes = TRY(load_nodes(folder));
-  const auto running = std::ranges::find_if(nodes, [&](const LocalNode& node) {
+  const auto serves = [&](const LocalNode& node) {
     return is_node_running(node) && (id.empty() || runs_group(node.config, id)) && native_url(node.config);
-  });
+  };
+  const auto is_current = [&](const LocalNode& node) {
+    if (!serves(node) || node.config.groups.empty()) return false;
+    const std::string& asked = id.empty() ? node.config.groups.front().id : id;
+    return answers(native_url(node.config).value_or(""), asked) && check_is_current(node, asked).has_passed();
+  };
+  auto running = std::ranges::count_if(nodes, serves) > 1 ? std::ranges::find_if(nodes, is_current) : nodes.end();
+  if (running == nodes.end()) running = std::ranges::find_if(nodes, serves);
   const auto url = running == nodes.end() ? std::nullopt : native_url(running->config);
   if (!url)
     return fail(Code::unreachable, "no running node in {} has a native RPC port or an RPC service{}", folder,

@@ -5,6 +5,7 @@
 #include <filesystem>
 
 #include "admin/process/node_pair.hpp"
+#include "admin/process/stale_node.hpp"
 #include "admin/storage/history_checks.hpp"
 #include "admin/storage/ledger_copies.hpp"
 #include "base/parse_int.hpp"
@@ -293,6 +294,7 @@ Result<VerifiedStorage> verify_storage(const std::string& node_folder, const std
         one.status == node::GroupStatus::stopped)
       continue;
     const bool runs = is_running && one.status == node::GroupStatus::running;
+    if (runs) verified.verdict.add(check_is_current(current.node, one.id));
     const auto ledger = TRY(verify_group(config, one, runs, with_subject(on_progress, one.id)));
     verified.groups.push_back({one.id, ledger});
     if (ledger.first_kept > 1)

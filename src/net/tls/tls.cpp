@@ -3,6 +3,7 @@
 #include "net/tls/tls.hpp"
 
 #include <openssl/sslerr.h>
+#include <openssl/x509v3.h>
 
 #include <algorithm>
 #include <filesystem>
@@ -305,6 +306,9 @@ TlsPeer TlsEngine::peer() const {
   peer.issuer = x509::common_name(X509_get_issuer_name(certificate));
   peer.serial = x509::hex_of(X509_get0_serialNumber(certificate));
   peer.is_issuer_listed = pipe_.trust->is_issuer_listed(certificate);
+  // OpenSSL changes only its cache of the parsed extensions.
+  const std::uint32_t usage = X509_get_extended_key_usage(const_cast<X509*>(certificate));
+  peer.is_for_server = usage != UINT32_MAX && (usage & XKU_SSL_SERVER) != 0;  // All bits: it has no such extension.
   unsigned char* key = nullptr;
   const int size = i2d_X509_PUBKEY(X509_get_X509_PUBKEY(certificate), &key);
   CHECK(size > 0);

@@ -110,6 +110,7 @@ struct TlsPeer {
   std::string serial = {};   // hex
   // True if a CA of our own CA file signed it directly. Otherwise any trusted CA could have made up `issuer`.
   bool is_issuer_listed = false;
+  bool is_for_server = false;  // Its extended key usage includes serverAuth, as that of a node does.
 
   std::string name() const;  // "node0"
 };

@@ -34,7 +34,7 @@ async function everyCommand(secured) {
     ['export', 'init', 'commands.ini', ...web3],
   ];
   for (const args of commandLines) {
-    await secured.fails(args, kNeedsCredential);
+    await secured.failsForStranger(args, kNeedsCredential);
     await secured.succeeds([...args, '--rpc-token-file', secured.path('app.key')]);
   }
   await secured.succeeds(['export', 'run', 'commands.ini', '--to-block', 'latest']);
@@ -43,7 +43,7 @@ async function everyCommand(secured) {
   secured.write('rules.ini', `[source]\nurl = ${secured.web3()}\nca = ca-0.crt\n${kRules}`);
   secured.write('business.csv', `Hash,Note\n${hash},deployment\n`);
   const reconcile = ['reconcile', 'rules.ini', 'business.csv', '--to-block', '1', '--proofs', 'proofs'];
-  await secured.fails(reconcile, /a credential is required.*`token_file`/);
+  await secured.failsForStranger(reconcile, /a credential is required.*`token_file`/);
   await secured.succeeds([...reconcile, '--rpc-token-file', 'app.key']);
   assert.equal(readdirSync(secured.path('proofs')).length, 1);
 }
@@ -106,7 +106,7 @@ export async function directories(secured) {
 
   assert.ok((await secured.succeeds(['chain', 'start', dir])).includes(`Web3 https://127.0.0.1:${secured.chain.ports.web3}`));
   for (const args of commands) {
-    await secured.fails(args, kNeedsCredential);
+    await secured.failsForStranger(args, kNeedsCredential);
     await secured.succeeds(args, { HANSE_RPC_TOKEN_FILE: 'app.key' });
   }
 }

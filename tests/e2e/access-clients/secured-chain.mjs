@@ -120,9 +120,13 @@ export class SecuredChain {
   /** @param {string[]} args @param {Environment} env */
   async json(args, env = {}) { return JSON.parse(await this.succeeds([...args, '-o', 'json'], env)); }
 
-  /** @param {string[]} args @param {RegExp} message @param {Environment} env */
-  async fails(args, message, env = {}) {
-    const { code, out, err } = await this.run(hanse, args, env);
+  /** Runs a command that cannot see the node's process, and so finds no token. @param {string[]} args @param {RegExp} message */
+  failsForStranger(args, message) { return this.fails(args, message, {}, ['unshare', '--map-root-user', '--pid', '--fork', '--mount-proc']); }
+
+  /** @param {string[]} args @param {RegExp} message @param {Environment} env @param {string[]} launcher */
+  async fails(args, message, env = {}, launcher = []) {
+    const [program, ...rest] = [...launcher, hanse, ...args];
+    const { code, out, err } = await this.run(program, rest, env);
     this.assertNoSecret(out + err);
     assert.equal(code, 1, `hanse ${args.join(' ')}: ${out}${err}`);
     assert.match(out + err, message);

@@ -33,9 +33,9 @@ async function rejections(secured) {
 
   await secured.succeeds(['export', 'init', 'keyed.ini', '--rpc', `${secured.web3()}/key/${secured.keys.app}`, ...ca]);
   assert.equal(statSync(secured.path('keyed.ini')).mode & 0o777, 0o600);
-  await secured.fails(['export', 'run', 'keyed.ini', '--rpc', secured.web3()], /a credential is required/);
+  await secured.failsForStranger(['export', 'run', 'keyed.ini', '--rpc', secured.web3()], /a credential is required/);
   // The configured token file belongs to node0.
-  await secured.fails(['export', 'run', 'export.ini', '--rpc', secured.web3(1), '--rpc-ca', secured.ca(1)], /a credential is required/);
+  await secured.failsForStranger(['export', 'run', 'export.ini', '--rpc', secured.web3(1), '--rpc-ca', secured.ca(1)], /a credential is required/);
 }
 
 /** @param {SecuredChain} secured */

@@ -25,7 +25,7 @@ const kRoles = {
 // The matrix takes the classes from the node, so these guard against a method in the wrong class.
 const kExpectedClasses = /** @type {const} */ ([
   [/^(eth_sendRaw|sendTransaction)/, 'send'], [/^(debug_trace|trace_|ots_trace)/, 'trace'], [/^txpool_|PendingTransactionFilter$/, 'pool'],
-  [/^(eth_get(?!Filter)|eth_call$|call$|callAtBlock|getTransaction|getBlockBy|getLogs|getProof|getCode|hanse_|readExport|debug_get)/, 'read'],
+  [/^(eth_get(?!Filter)|eth_call$|call$|callAtBlock|getTransaction|getBlockBy|getLogs|getProof|getCode|hanse_(?!getGenesisChainId)|readExport|debug_get)/, 'read'],
 ]);
 
 const keys = Object.fromEntries(Object.keys(kRoles).map(name => [name, newKey()]));

@@ -12,9 +12,9 @@ export const kFarFuture = '2099-01-01T00:00:00Z';
 
 /** @param {Fixture} cash @param {RegExp} pattern @param {string[]} args */
 export function expectFailure(cash, pattern, ...args) {
-  const { status, stderr } = cash.attempt(...args);
+  const { status, stdout, stderr } = cash.attempt(...args);
   assert.equal(status, 1, `hanse ${args.join(' ')}: ${stderr}`);
-  assert.match(stderr, pattern);
+  assert.match(stderr || stdout, pattern); // A verdict is in the standard output.
 }
 
 /** @param {Fixture} cash */

@@ -91,13 +91,15 @@ async function checkLightClient({ web3, genesis, scratch, lastOldBlock, logs }) 
 /**
  * @param {Group} group
  * @param {string} source the lines of the section [source]
+ * @param {string[]} uncheckedTables
  */
-async function checkExport({ web3, scratch, lastOldBlock, logs }, source) {
+async function checkExport({ web3, scratch, lastOldBlock, logs }, source, uncheckedTables = []) {
   writeFileSync(join(scratch, 'export.ini'), `[source]\n${source}\n[sink]\ntype = sqlite\npath = chain.db\n`);
-  for (const command of [['run', '--to-block', 'latest'], ['verify', '--all']]) {
-    const { status, stdout, stderr } = await new HanseProcess(['export', ...command], scratch).exited;
-    assert.equal(status, 0, stdout + stderr);
-  }
+  const exported = await new HanseProcess(['export', 'run', '--to-block', 'latest'], scratch).exited;
+  assert.equal(exported.status, 0, exported.stdout + exported.stderr);
+  const { verdict, unchecked } = JSON.parse((await new HanseProcess(['export', 'verify', '-o', 'json'], scratch).exited).stdout);
+  assert.equal(verdict, uncheckedTables.length > 0 ? 'incomplete' : 'passed');
+  assert.deepEqual(unchecked.map((/** @type {string} */ text) => /^table (\w+)/.exec(text)?.[1]), uncheckedTables);
   /** @param {string} query */
   const select = query => execFileSync('sqlite3', ['-init', '/dev/null', '-batch', '-list', join(scratch, 'chain.db'), query], { encoding: 'utf8' }).trim();
   for (const number of [0, lastOldBlock, lastOldBlock + 1])
@@ -170,5 +172,5 @@ export async function checkReaders(moved) {
  */
 export async function checkArchiveExport(moved, archive) {
   const group = await describe(moved);
-  await checkExport(group, `archive = ${archive}\ngenesis = ${group.genesis}`);
+  await checkExport(group, `archive = ${archive}\ngenesis = ${group.genesis}`, ['coin_transfers']); // An archive has no state to trace.
 }

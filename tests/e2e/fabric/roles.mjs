@@ -27,7 +27,7 @@ export const run = () => acceptChannel('fabric, roles', { nodes: 3, orderers: 2,
 
   for (const i of [0, 1]) chain.run('chain', 'stop', node(i));
   await answers(kPeer, /^503 .*no orderer is delivering blocks/);
-  assert.throws(listed, ({ stdout }) => stdout.includes('node0 is not running'));
+  assert.throws(() => chain.run('channel', 'list', '--dir', chain.dir), ({ stdout }) => stdout.includes('node0 is not running'));
   chain.run('chain', 'start', node(1));
   await answers(kPeer, /^503 channel mychannel, peer: the orderers have no quorum\n$/);
   await until('the problem is gone', kWithinMs, async () => !(await (await fetch(`${chain.console(kPeer)}/problems`)).text()).includes('cannot fetch blocks'));

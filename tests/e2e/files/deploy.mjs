@@ -4,7 +4,7 @@
 // steps.mjs has the notation.
 import { rmSync, symlinkSync } from 'node:fs';
 import { Hosts } from '../deploy/hosts.mjs';
-import { currentRelease, nextRelease } from '../deploy/releases.mjs';
+import { currentRelease, digestOf, nextRelease } from '../deploy/releases.mjs';
 import { accounts } from '../harness/chain.mjs';
 import { expectMarker, read, readOnly, remember, write } from './steps.mjs';
 
@@ -18,6 +18,7 @@ async function bootHost(values) {
   await host.run('useradd --system hanse; echo correct horse battery | install -m 400 -o hanse /dev/stdin /etc/hanse-password');
   Object.assign(values, {
     host, sshConfig: hosts.sshConfig, login: `admin@${host.address}`, release: currentRelease(), next: nextRelease(),
+    digest: digestOf(currentRelease()), nextDigest: digestOf(nextRelease()),
     url: await host.url(8545), nativeUrl: await host.url(20200), test1: accounts[1].address,
   });
 }
@@ -37,13 +38,13 @@ const kKey = '--rpc-token-file deployed.key';
 
 export const kDeploy = {
   'a deployment': [
-    bootHost, 'deploy init deployed --release {release} --host {login}', editDeployment, 'client add deployed operator --role admin --key-file deployed.key',
+    bootHost, 'deploy init deployed --release {release} --release-sha256 {digest} --host {login}', editDeployment, 'client add deployed operator --role admin --key-file deployed.key',
     { line: 'deploy check deployed', status: [0, 3] }, 'deploy plan deployed', 'deploy apply deployed',
     `contract send {payee} --data {input} --from test0 --rpc {url} ${kKey}`, hostRecordsMarker,
     `proposal new deployed governor {test1} 1 --rpc {nativeUrl} ${kKey}`,
     `proposal new deployed rates 100 100 --rpc {nativeUrl} ${kKey}`,
     { line: `proposal new deployed setting tx_count_limit 2000 --from test1 --rpc {nativeUrl} ${kKey} -o json`, after: remember('proposal', 'id') },
-    'deploy vote {proposal} deployed', 'deploy upgrade deployed --release {next} --accept outage', 'deploy rollback deployed --accept outage',
+    'deploy vote {proposal} deployed', 'deploy upgrade deployed --release {next} --release-sha256 {nextDigest} --accept outage', 'deploy rollback deployed --accept outage',
     'deploy monitoring deployed --out monitoring', { line: 'deploy console deployed', prints: /http:/ },
     // Every command above has run the agent on the host.
     ...readOnly({ line: 'deploy status deployed', status: 3 }, 'deploy logs deployed', 'deploy agent --describe'),

@@ -85,7 +85,7 @@ export const stolenNodeKey = {
           await book.step(3, own, { only: 'show' });
           return (await book.step(3, own, { only: 'vote', extra })).stdout;
         });
-        await until('the node sees the decision', 30_000, async () => /passed/.test(await net.run(`hanse proposal show ${net.victim.dir} ${number} --group ${group}`)));
+        await until('the node sees the decision', 30_000, async () => /passed/.test(await net.run(`hanse proposal show ${net.victim.dir} ${number} --group ${group}`, [0, 1]))); // The decision may remove it.
       }
       job = await book.step(4, names, { statuses: [0, 1] });
     }

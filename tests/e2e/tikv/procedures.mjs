@@ -224,7 +224,7 @@ export async function removal(chain, cluster) {
   expectOutput(/lost or was pruned/, 'group', 'start', folder, 'trade');
   await start(chain);
   await pay(chain.web3(0));
-  await chain.jsonLater('backup', folder, join(chain.dir, '../backup'));
+  expectOutput(/group0[^]*INCOMPLETE: group trade was not backed up/, 'backup', folder, join(chain.dir, '../backup'));
 
   // A copy must not take the ledger over from the running original.
   rmSync(journalOf(currentCopy), { recursive: true });

@@ -31,8 +31,8 @@ export const kRows = [
   state('committee show {node}', { marksStale }),
   // These copy or verify the node's own ledger, which is what a stopped node has.
   { line: 'backup {node} {output}', marksStale, passesOn: ['stopped', 'pruned'] },
-  { line: 'storage verify {node}', passesOn: ['stopped', ...kStale] },
-  { line: 'storage verify {node} --skip history', passesOn: kNodeFaults },
+  { line: 'storage verify {node}', passesOn: ['stopped'] },
+  { line: 'storage verify {node} --skip history', passesOn: ['stopped', 'pruned'] },
 
   ...['--rpc {web3}', '--rpc {native} --group group0'].flatMap(at => [
     state(`contract call {cash} totalSupply()(uint256) ${at}`, { isQuery }),

@@ -45,6 +45,11 @@ constexpr std::uint32_t kBlockWaitMs = 1'000;
 
 enum class Beyond : std::uint8_t { refused, left_out };  // what a range names that does not come
 
+void reject_range(const port::GetHead::Reply& head, Reply reply) {
+  reply(refuse(kInvalidParams,
+               fmt::format("block range extends beyond current head block: the latest block is {}", head.number)));
+}
+
 void logs_to_named_block(const Group& group, Params& params, Reply reply, Beyond beyond) {
   LogFilterParam filter = params.log_filter(0);
   if (!params.ok()) return reply(params.refusal());
@@ -53,11 +58,9 @@ void logs_to_named_block(const Group& group, Params& params, Reply reply, Beyond
   const auto go_on = [node = group.node, named = *last, beyond, filter = std::move(filter)](
                          const port::GetHead::Reply& head, Reply reply) mutable {
     if (named <= head.number) return answer_logs(node, std::move(filter), std::move(reply));
-    const auto answer = [node, beyond, filter = std::move(filter), latest = head.number](const std::vector<Hash>& come,
-                                                                                         Reply reply) mutable {
+    const auto answer = [node, beyond, filter = std::move(filter)](const std::vector<Hash>& come, Reply reply) mutable {
       if (!come.empty() || beyond == Beyond::left_out) return answer_logs(node, std::move(filter), std::move(reply));
-      reply(refuse(kInvalidParams,
-                   fmt::format("block range extends beyond current head block: the latest block is {}", latest)));
+      node->send(port::GetHead{.must_be_current = true}, then(std::move(reply), node_error, &reject_range));
     };
     node->send(port::WaitBlocks{named - 1, kBlockWaitMs}, then(std::move(reply), node_error, answer));
   };
