@@ -20,8 +20,8 @@ void HeadChecker::check(NodeNumber node, const group::GroupStatus& status, TimeU
   if (!age_ms) return;
   const TimeUs age = (*age_ms + 1) * 1'000 * 9 / 8;  // A node's clock may run a tenth slow while it is corrected.
   if (const TimeUs behind = now - final_at_[next]; behind > age + delay_max_[node] + paused_[node])
-    known_.violate("head-age", "n{} says that n{} was the latest block {} ms ago, but n{} has been final for {} ms", node,
-                   status.appended, *age_ms, next, behind / 1'000);
+    known_.violate("head-age", "n{} says that n{} was the latest block {} ms ago, but n{} has been final for {} ms",
+                   node, status.appended, *age_ms, next, behind / 1'000);
 }
 
 }  // namespace hanse::sim

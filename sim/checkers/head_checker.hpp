@@ -20,7 +20,7 @@ class HeadChecker {
 
  private:
   Knowledge& known_;
-  std::vector<TimeUs> final_at_{0};        // by block number
+  std::vector<TimeUs> final_at_{0};         // by block number
   std::vector<TimeUs> delay_max_, paused_;  // by node
 };
 

@@ -31,7 +31,7 @@ struct NodeReport {
   std::optional<pid_t> pid;
   std::optional<NodeStatus> status;  // none: does not run, or does not answer
   std::string problem;
-  std::vector<NodeProblem> problems;  // that the node itself finds
+  std::vector<NodeProblem> problems;    // that the node itself finds
   std::optional<std::string> obstacle;  // why a node that has a `status` could not commit a transaction
   bool is_stale = false;                // The group may have blocks after the one in `status`.
   std::optional<Verdict> verdict;       // none: the node does not have the group

@@ -34,7 +34,7 @@ class TestLedger final : public Ledger {
   std::optional<int> decimals;  // of every token, like the symbol
   std::string symbol = "EUR";
   std::string head_doubt;
-  std::int64_t opening = 0;     // the balance before the first payment, in cents
+  std::int64_t opening = 0;  // the balance before the first payment, in cents
 
   LedgerDescription description() const override { return {"test", genesis}; }
 

@@ -83,11 +83,11 @@ void add_doctor(Commands& commands) {
                               "diagnose problems and suggest fixes; exit with status 0 if no problems are found",
                               "hanse doctor /tmp/chain", action);
   app.add_option("DIR", options->folder, "chain, node or service directory")->required();
-      app.add_flag("--production", options->is_for_production,
-                   "also check the items of docs/operate/going-live.md, and fail on any warning");
-      std::vector<std::string> names = production_check_names();
-      names.insert(names.begin(), kHealthCheck);
-      add_skip_option(app, options->skipped, names);
+  app.add_flag("--production", options->is_for_production,
+               "also check the items of docs/operate/going-live.md, and fail on any warning");
+  std::vector<std::string> names = production_check_names();
+  names.insert(names.begin(), kHealthCheck);
+  add_skip_option(app, options->skipped, names);
 }
 
 }  // namespace hanse::cli

@@ -200,8 +200,10 @@ Result<Outcome> deploy_evm(const ContractRequest& options, std::string_view cont
 }
 
 // These contracts report an error as a negative result of a successful transaction.
-bool is_fisco_built_in(const Address& contract) {
-  return contract >= built_in(0x1000) && contract <= built_in(0x1ffff);
+// A table has an address of its own, whose code names the built-in contract that serves it.
+bool is_fisco_built_in(const Endpoint& endpoint, const Address& contract) {
+  if (contract >= built_in(0x1000) && contract <= built_in(0x1ffff)) return true;
+  return as_text(query_code(endpoint, contract).value_or(Bytes())).starts_with("[PRECOMPILED]");
 }
 
 }  // namespace
@@ -222,7 +224,7 @@ Result<Outcome> contract_deploy(const ContractRequest& options, const Notify& no
 Result<Outcome> contract_send(const ContractRequest& options) {
   auto prepared = TRY(prepare(options));
   prepared.group = accept_risks(std::move(prepared.group), options.accepted);
-  const bool is_built_in = prepared.order.to && is_fisco_built_in(*prepared.order.to);
+  const bool is_built_in = prepared.order.to && is_fisco_built_in(options.endpoint, *prepared.order.to);
   const bool checks_code = options.checks_code || is_built_in;
   prepared.order.needs_output = checks_code;
   prepared.order.gas_limit_max = options.gas_limit_max;

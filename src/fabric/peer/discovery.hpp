@@ -51,8 +51,8 @@ struct RemotePeer {
   IdentityPtr identity;
   PeerStatus status;
   ClientPtr client;
-  std::string gossip_id = {};  // The PKI-ID of a peer that runs Fabric. Empty for a Hanse peer.
-  bool is_internal = false;    // True if other organisations must not learn of it.
+  std::string gossip_id = {};                     // The PKI-ID of a peer that runs Fabric. Empty for a Hanse peer.
+  bool is_internal = false;                       // True if other organisations must not learn of it.
   std::optional<Confirmation> confirmation = {};  // From its last response. A request may have waited in a buffer.
 
   bool runs_fabric() const { return !gossip_id.empty(); }

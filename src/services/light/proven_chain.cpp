@@ -181,15 +181,14 @@ Result<BlockPtr> ProvenChain::latest() {
     if (error.cause == Cause::too_many_epochs) return fetch_block(upstream, kLatest);
     return std::unexpected(error);
   };
-  TRY(upstreams_.query_all(
-      proof_request(kBlockSubject, kLatest, present_epoch()),
-      [&](Upstream& upstream, const rpc::Outcome& outcome) -> Result<void> {
-        const auto shown = head_of(upstream, outcome);
-        if (!shown)
-          return fail(shown.error().code == Code::not_found ? Code::refused : shown.error().code, "{}",
-                      shown.error().text);
-        return confirm_head(upstream, (*shown)->header.number, asked_at);
-      }));
+  TRY(upstreams_.query_all(proof_request(kBlockSubject, kLatest, present_epoch()),
+                           [&](Upstream& upstream, const rpc::Outcome& outcome) -> Result<void> {
+                             const auto shown = head_of(upstream, outcome);
+                             if (!shown)
+                               return fail(shown.error().code == Code::not_found ? Code::refused : shown.error().code,
+                                           "{}", shown.error().text);
+                             return confirm_head(upstream, (*shown)->header.number, asked_at);
+                           }));
   return head();
 }
 

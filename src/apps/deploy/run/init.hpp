@@ -14,7 +14,7 @@ struct InitRequest {
   std::string directory;
   std::string organisation;  // If empty, it is the directory's name.
   std::string release;
-  std::string release_key = {};    // the path of the packager's public key; may be empty
+  std::string release_key = {};  // the path of the packager's public key; may be empty
   std::string release_sha256 = {};
   std::vector<std::string> hosts;  // ssh destinations; without any, the file has four placeholders
   bool sm = false;

@@ -34,8 +34,8 @@ struct ExportStatus {
   std::optional<std::int64_t> exported_time_ms;
   std::optional<std::int64_t> head_block;
   std::optional<std::int64_t> lag_blocks;  // 0 only if the source has just reported a head that is not stale
-  std::optional<double> lag_seconds;  // the age of the oldest block that is not exported, or 0 if there is none
-  std::uint64_t row_count = 0;        // committed since the export was created
+  std::optional<double> lag_seconds;       // the age of the oldest block that is not exported, or 0 if there is none
+  std::uint64_t row_count = 0;             // committed since the export was created
   std::string error;
 };
 

@@ -14,10 +14,7 @@ class FileSide {
  public:
   // The arguments must outlive this object.
   FileSide(const FileSources& sources, const Rules& rules, std::vector<Statement> carried)
-      : sources_(sources.list()),
-        rules_(rules),
-        statements_(std::move(carried)),
-        caveats_{sources.notes()} {}
+      : sources_(sources.list()), rules_(rules), statements_(std::move(carried)), caveats_{sources.notes()} {}
 
   // Loads the lookup tables and surveys the first source, so that most errors appear before the slow scan of the
   // ledger.
