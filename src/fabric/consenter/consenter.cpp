@@ -78,6 +78,13 @@ void Consenter::stop() {
   carry_out(effects);
 }
 
+// After a failure the core gets no ticks, so the age of its head would never grow.
+group::GroupStatus Consenter::status() const {
+  group::GroupStatus status = core_->status();
+  if (failure_) status.head_age = {};
+  return status;
+}
+
 void Consenter::step(group::Event event) {
   events_.push_back(std::move(event));
   run();

@@ -96,7 +96,7 @@ class Consenter final : private node::CoreHost {
   Result<Block> opened_block(std::uint64_t number) const {
     return blocks_.opened_block(number, [this](const Proposal& proposal) { return envelopes_of(proposal); });
   }
-  group::GroupStatus status() const { return core_->status(); }
+  group::GroupStatus status() const;
   // Returns the error of a failed write or signature. The consenter then does nothing, and must be opened again.
   const std::optional<Error>& failure() const { return failure_; }
 

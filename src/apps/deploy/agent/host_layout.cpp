@@ -36,7 +36,9 @@ bool set_groups_of(const struct stat& owner) {
 [[noreturn]] void run_owner_child(const std::string& directory, int output,
                                   const std::function<Result<std::string>()>& work) {
   ::dup2(output, STDOUT_FILENO);
-  ::dup2(::open("/dev/null", O_RDWR), STDIN_FILENO);
+  const int null_device = ::open("/dev/null", O_RDWR);
+  if (null_device < 0) ::_exit(1);
+  ::dup2(null_device, STDIN_FILENO);
   ::dup2(STDIN_FILENO, STDERR_FILENO);
   for (int descriptor = STDERR_FILENO + 1; descriptor < 256; ++descriptor) ::close(descriptor);
   struct stat status{};
