@@ -5,6 +5,7 @@
 #include <filesystem>
 #include <set>
 
+#include "base/check.hpp"
 #include "keys/encryption/encrypted_pem.hpp"
 #include "keys/encryption/file_stream.hpp"
 #include "keys/pem_file.hpp"

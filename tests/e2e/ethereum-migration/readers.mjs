@@ -91,15 +91,14 @@ async function checkLightClient({ web3, genesis, scratch, lastOldBlock, logs }) 
 /**
  * @param {Group} group
  * @param {string} source the lines of the section [source]
- * @param {string[]} uncheckedTables
  */
-async function checkExport({ web3, scratch, lastOldBlock, logs }, source, uncheckedTables = []) {
+async function checkExport({ web3, scratch, lastOldBlock, logs }, source) {
   writeFileSync(join(scratch, 'export.ini'), `[source]\n${source}\n[sink]\ntype = sqlite\npath = chain.db\n`);
   const exported = await new HanseProcess(['export', 'run', '--to-block', 'latest'], scratch).exited;
   assert.equal(exported.status, 0, exported.stdout + exported.stderr);
   const { verdict, unchecked } = JSON.parse((await new HanseProcess(['export', 'verify', '-o', 'json'], scratch).exited).stdout);
-  assert.equal(verdict, uncheckedTables.length > 0 ? 'incomplete' : 'passed');
-  assert.deepEqual(unchecked.map((/** @type {string} */ text) => /^table (\w+)/.exec(text)?.[1]), uncheckedTables);
+  assert.equal(verdict, 'incomplete'); // Imported blocks have no state to trace.
+  assert.deepEqual(unchecked.map((/** @type {string} */ text) => /^table (\w+)/.exec(text)?.[1]), ['coin_transfers']);
   /** @param {string} query */
   const select = query => execFileSync('sqlite3', ['-init', '/dev/null', '-batch', '-list', join(scratch, 'chain.db'), query], { encoding: 'utf8' }).trim();
   for (const number of [0, lastOldBlock, lastOldBlock + 1])
@@ -162,6 +161,8 @@ export async function checkReaders(moved) {
   const proofs = checkProofs(group);
   await checkLightClient(group);
   await checkExport(group, `url = ${group.web3}`);
+  const newBlocks = await new HanseProcess(['export', 'verify', '--from-block', `${group.lastOldBlock + 2}`], group.scratch).exited;
+  assert.equal(newBlocks.status, 0, newBlocks.stdout + newBlocks.stderr);
   await checkReconciliation(group);
   await checkConsole(group, proofs);
 }
@@ -172,5 +173,5 @@ export async function checkReaders(moved) {
  */
 export async function checkArchiveExport(moved, archive) {
   const group = await describe(moved);
-  await checkExport(group, `archive = ${archive}\ngenesis = ${group.genesis}`, ['coin_transfers']); // An archive has no state to trace.
+  await checkExport(group, `archive = ${archive}\ngenesis = ${group.genesis}`);
 }
