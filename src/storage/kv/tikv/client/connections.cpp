@@ -39,6 +39,7 @@ Result<void> check_tls_files(const TikvCluster& cluster) {
   return {};
 }
 
+// NOLINTBEGIN(clang-analyzer-cplusplus.NewDeleteLeaks): the analyser misses that a callback frees its closure.
 std::vector<Reply> Connections::call_all(std::vector<Call> calls, Clock::time_point deadline,
                                          const std::function<bool(const Reply&)>& is_enough) {
   const auto timeout = std::max(milliseconds(1), std::chrono::ceil<milliseconds>(deadline - Clock::now()));
@@ -135,6 +136,7 @@ void Connections::check_health(const std::string& address) {
     failures_.insert_or_assign(address, Failure{{Code::unreachable, kNotResponding}, Clock::now()});
   });
 }
+// NOLINTEND(clang-analyzer-cplusplus.NewDeleteLeaks)
 
 std::optional<Error> Connections::failure_of(const std::string& address) {
   const std::lock_guard lock(mutex_);
