@@ -37,8 +37,8 @@ Result<ProviderMetadata> parse_provider_metadata(std::string_view json, std::str
 // Fetches ISSUER/.well-known/openid-configuration. Errors: those of transfer() and parse_provider_metadata().
 Result<ProviderMetadata> discover_provider(std::string_view issuer, const FetchOptions& options = {});
 
-// Fetches the claims of the user for whom the access token was issued. Errors: those of transfer(), bad_encoding, and
-// refused if the provider rejects the token.
+// Fetches the claims of the access token's user. Fails with `refused` if the provider rejects the token, with
+// `bad_encoding` if the response is malformed, or with an error of transfer().
 Result<std::string> fetch_user_info(std::string_view url, std::string_view access_token, const FetchOptions& options);
 
 // Fetches a JWK Set. Errors: those of transfer() and KeySet::parse_published().
