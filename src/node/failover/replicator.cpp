@@ -21,6 +21,7 @@ class Replicator::Store final : public kv::KvStore {
   Result<std::optional<Bytes>> get(BytesView key) const override { return local_.get(key); }
   std::unique_ptr<kv::Snapshot> snapshot() const override { return local_.snapshot(); }
   std::optional<Error> broken() const override { return local_.broken(); }
+  std::vector<kv::DamagedFile> damaged_files() const override { return local_.damaged_files(); }
   kv::StoreMemory memory() const override { return local_.memory(); }
   std::optional<kv::DiskRoom> disk_room() const override { return local_.disk_room(); }
   void forget_below(std::uint64_t number) override { local_.forget_below(number); }

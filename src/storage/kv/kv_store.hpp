@@ -134,6 +134,12 @@ struct DiskRoom {
   bool lacks(bool lacked_before) const { return free_bytes < needed_bytes + (lacked_before ? needed_bytes / 4 : 0); }
 };
 
+// An SST file in which a read has met damage.
+struct DamagedFile {
+  std::string name;
+  Bytes first, last;  // Its smallest and its largest key.
+};
+
 class KvStore {
  public:
   virtual ~KvStore() = default;
@@ -148,6 +154,7 @@ class KvStore {
   // Set once the store cannot go on as it is. corrupt: a read, a write or its own work met damage, and nothing was answered
   // from it. io: a write failed half-way, and no other is taken before the store is opened again.
   virtual std::optional<Error> broken() const { return std::nullopt; }
+  virtual std::vector<DamagedFile> damaged_files() const { return {}; }  // As far as the errors have named them.
   virtual std::optional<Error> away() const { return std::nullopt; }  // set while its server does not answer
   // The writer's, at an orderly end: what only a log holds goes to where the next opening need not read it again, and
   // losable rows become durable. Nothing depends on it.

@@ -64,7 +64,16 @@ Error Diagnosis::note_damage(std::string text) {
   Error error{Code::corrupt, std::move(text)};
   const std::lock_guard lock(mutex_);
   if (!damage_) damage_ = error;
+  if (const std::size_t end = error.text.find(".sst"); end != std::string::npos) {
+    const std::size_t first = error.text.find_last_not_of("0123456789", end - 1) + 1;
+    damaged_files_.insert(error.text.substr(first, end - first) + ".sst");
+  }
   return error;
+}
+
+bool Diagnosis::is_damaged(const std::string& file_name) const {
+  const std::lock_guard lock(mutex_);
+  return damaged_files_.contains(file_name);
 }
 
 std::optional<Error> Diagnosis::failed_write() const {

@@ -8,6 +8,7 @@
 #include <rocksdb/status.h>
 
 #include <optional>
+#include <set>
 
 #include "base/result.hpp"
 #include "storage/kv/rocksdb/warnings.hpp"
@@ -28,6 +29,7 @@ class Diagnosis {
   void note_own_work(rocksdb::BackgroundErrorReason work, const rocksdb::Status& status);
   std::optional<Error> failed_write() const;
   std::optional<Error> broken() const;                // damage, else a failed write
+  bool is_damaged(const std::string& file_name) const;  // True if a report of damage has named the file.
   const std::shared_ptr<Warnings>& warnings() const { return warnings_; }
 
  private:
@@ -38,6 +40,7 @@ class Diagnosis {
   const std::shared_ptr<Warnings> warnings_ = std::make_shared<Warnings>();   // RocksDB holds it too, as its logger
   mutable std::mutex mutex_;
   std::optional<Error> damage_, failed_write_;
+  std::set<std::string> damaged_files_;
 };
 
 // RocksDB's recovery from a full disk waits for ever or ends the process when the failed write was one of the log: it is

@@ -108,6 +108,16 @@ class RocksStore final : public KvStore {
     return std::make_unique<RocksSnapshot>(db_, families_, *diagnosis_, &pace_);
   }
   std::optional<Error> broken() const override { return diagnosis_->broken(); }
+  std::vector<DamagedFile> damaged_files() const override {
+    std::vector<rocksdb::LiveFileMetaData> tables;
+    db_.GetLiveFilesMetaData(&tables);
+    std::vector<DamagedFile> files;
+    for (const rocksdb::LiveFileMetaData& table : tables)
+      if (diagnosis_->is_damaged(table.relative_filename))
+        files.push_back(
+            {table.relative_filename, to_bytes(as_bytes(table.smallestkey)), to_bytes(as_bytes(table.largestkey))});
+    return files;
+  }
   void settle() override {
     if (broken() || !check_room()) return;
     rocksdb::FlushOptions options;
