@@ -165,8 +165,8 @@ Result<std::string> join_by_snapshot(const SnapshotJoinOptions& options, const O
   const auto after = TRY(channels_of_peer(*network, *peer));
   for (const std::string& id : after)
     if (std::ranges::count(before, id) == 0) return id;
-  return fail(Code::refused, "the peer could not import the snapshot; for the cause, run: {}",
-              network->is_remote() ? "hanse deploy status" : "hanse doctor " + peer->folder);
+  const std::string failure = TRY(network->query_peer(*peer, {"", "cscc", {"JoinBySnapshotFailure"}}));
+  return fail(Code::refused, "{}", failure.empty() ? "the peer restarted during the import; try again" : failure);
 }
 
 Result<std::string> leave_channel(const PeerChoice& choice, const std::string& channel_id) {

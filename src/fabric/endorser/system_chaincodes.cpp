@@ -108,7 +108,10 @@ Result<std::string> join_chain_by_snapshot(Peer& peer, const Invocation& invocat
 
 Result<std::string> call_cscc(Peer& peer, const Invocation& invocation) {
   const std::vector<std::string>& args = invocation.input.args;
-  if (args.empty() || (args.size() < 2 && args[0] != "GetChannels" && args[0] != "JoinBySnapshotStatus"))
+  const auto is_query = [](const std::string& name) {
+    return name == "GetChannels" || name == "JoinBySnapshotStatus" || name == "JoinBySnapshotFailure";
+  };
+  if (args.empty() || (args.size() < 2 && !is_query(args[0])))
     return reject("Incorrect number of arguments, {}", args.size());
   if (invocation.is_nested)
     return reject("Rejecting invoke of CSCC from another chaincode, original invocation for '{}'",
@@ -119,9 +122,10 @@ Result<std::string> call_cscc(Peer& peer, const Invocation& invocation) {
   // This is not an argument of Fabric's function, which a peer that does not know it would ignore.
   if (function == "JoinChainByVerifiedSnapshot" && args.size() == 4)
     return join_chain_by_snapshot(peer, invocation, SnapshotJoin::Hashes{args[2], args[3]});
-  if (function == "GetChannels" || function == "JoinBySnapshotStatus") {
+  if (is_query(function)) {
     if (const auto may = check_local(peer, invocation, function == "GetChannels" ? Role::member : Role::admin); !may)
       return reject("access denied for [{}]: {}", function, may.error().text);
+    if (function == "JoinBySnapshotFailure") return peer.snapshot_join().failure();  // Fabric lacks this function.
     ChannelList list;
     for (const auto& [id, channel] : peer.channels()) list.channels.push_back({id});
     return function == "GetChannels" ? encode(list) : encode(peer.snapshot_join().status());

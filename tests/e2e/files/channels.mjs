@@ -73,8 +73,7 @@ export const kChannels = {
     'chain stop encrypted/fabric', `channel archive mychannel encrypted/blocks ${kFirst}`, `channel unarchive mychannel encrypted/blocks ${kFirst}`,
     { line: 'encryption rotate encrypted/fabric/node0', before: restorePlainSnapshot }, 'encryption decrypt {snapshot} exported-again',
     `channel leave mychannel ${kSecond}`, 'chain start encrypted/fabric',
-    { line: `channel join-snapshot {snapshot} {hashes} ${kSecond}`, status: 1 },
-    { line: 'doctor encrypted/fabric/node1', status: 1, after: stdout => assert.match(stdout, /is encrypted.*hanse encryption decrypt/) },
+    { line: `channel join-snapshot {snapshot} {hashes} ${kSecond} -o json`, status: 1, after: stdout => assert.match(stdout, /is encrypted.*hanse encryption decrypt/) },
     `channel join-snapshot exported-again {hashes} ${kSecond}`,
   ],
   'a migrated peer and orderer': [
