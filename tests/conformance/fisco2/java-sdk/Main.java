@@ -93,8 +93,8 @@ public final class Main implements Driver.Connection {
         filter.setAddresses(List.of(address));
         filter.setTopics(List.of(topic));
         EventSubscribe events = sdk.getEventSubscribe(1);
-        events.start();
         return events.subscribeEvent(filter, (status, logs) -> {
+            events.start(); // Its thread at once repeats each subscription that the node has not acknowledged yet.
             if (logs == null) return;
             for (EventLog log : logs) Driver.printEvent(log.getBlockNumber(), log.getTransactionHash(), log.getData(), log.getTopics());
         });
