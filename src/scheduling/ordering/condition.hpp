@@ -10,7 +10,7 @@ namespace hanse::ordering {
 enum class Condition : std::uint8_t {
   voting,
   observing,   // It is not a sealer in this epoch.
-  dissenting,  // Too many others signed a different result. The next decision ends this condition.
+  dissenting,  // Its result differs from the others', or from its own earlier vote. A decision ends this condition.
   votes_lost,  // Its log is lost. It does not vote until it can no longer contradict an earlier vote.
   halted,      // An operator must intervene.
 };

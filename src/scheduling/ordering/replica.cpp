@@ -147,12 +147,20 @@ bool Replica::check_header(const Certificate& certificate, const Hash& computed,
   return false;
 }
 
-bool Replica::check_header(BlockNumber number, const Hash& voted, const Hash& computed, Effects& effects) {
-  if (computed == voted) return true;
-  halt(fmt::format("re-executing block {} gave a different result: this node voted for header {} but now computes {}",
-                   number, to_hex0x(voted), to_hex0x(computed)),
-       effects);
-  return false;
+// An upgrade can change the result of a block that enables a feature. A second vote could certify both results, so the
+// replica waits for the others' certificate.
+void Replica::compare_with_own_vote(BlockNumber number, const Hash& voted, const Hash& computed, Effects& effects) {
+  if (computed == voted || is_halted()) return;
+  fault_ = Condition::dissenting;
+  dissents_until_ = std::max(dissents_until_, number);
+  effects.push_back(Note{fmt::format(
+      "this node voted for header {} of block {} but now computes {}; it does not vote until that block is decided",
+      to_hex0x(voted), number, to_hex0x(computed))});
+}
+
+void Replica::end_dissent(const ExecutionSummary& decided) {
+  if (decided.next_config) dissents_until_ = 0;  // Votes above the end of an epoch are void.
+  if (decided_.number >= dissents_until_) fault_.reset();
 }
 
 void Replica::begin_epoch(const GroupConfig& next, Effects& effects) {

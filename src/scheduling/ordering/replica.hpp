@@ -158,9 +158,11 @@ class Replica {
   bool is_sound(const Proposal& proposal, const Certificate& certificate) const;
   // Requests execution if the proposal is ready. Returns true once it has been executed without ending the epoch.
   bool run(const Hash& proposal, const Hash& parent, Effects& effects);
-  // Both overloads halt the replica and return false if the locally computed header differs.
+  // Halts the replica and returns false if the locally computed header differs.
   bool check_header(const Certificate& certificate, const Hash& computed, Effects& effects);
-  bool check_header(BlockNumber number, const Hash& voted, const Hash& computed, Effects& effects);
+  // Stops voting if a block that was executed again has another header than the replica voted for.
+  void compare_with_own_vote(BlockNumber number, const Hash& voted, const Hash& computed, Effects& effects);
+  void end_dissent(const ExecutionSummary& decided);  // Call it after each decision.
   void begin_epoch(const GroupConfig& next, Effects& effects);
   std::map<Hash, Known>::iterator forget(std::map<Hash, Known>::iterator known, Effects& effects);
   // Returns true if the group would keep its quorum without this sealer.
@@ -181,6 +183,7 @@ class Replica {
   SealerSet sealers_;
   std::optional<NodeIndex> self_index_;
   std::optional<Condition> fault_;  // dissenting or halted
+  BlockNumber dissents_until_ = 0;
   bool has_resigned_ = false;
   Head decided_;
   std::map<Hash, Known> known_;

@@ -58,6 +58,7 @@ class World {
     std::map<BlockNumber, Decide> decided;
     std::map<BlockNumber, Hash> prepared, committed;    // votes that left, per number, the last
     bool byzantine = false;
+    bool is_outdated = false;  // It computes other headers than the rest.
   };
   using Words = std::vector<std::string>;
 
@@ -146,7 +147,9 @@ void World::answer(NodeIndex node, Effect& effect) {
   } else if (auto* consider = std::get_if<Consider>(&effect)) {
     self.core->on_considered(execute(consider->proposal).proposal, more);
   } else if (auto* execution = std::get_if<Execute>(&effect)) {
-    self.core->on_executed(execute(execution->proposal), more);
+    ExecutionSummary summary = execute(execution->proposal);
+    if (self.is_outdated) summary.header = named("outdated header");
+    self.core->on_executed(summary, more);
   } else if (auto* fetch = std::get_if<FetchProposal>(&effect)) {
     if (auto it = bodies_.find(fetch->proposal); it != bodies_.end()) self.core->on_proposal(it->second, more);
   } else if (auto* behind = std::get_if<AnswerDecided>(&effect)) {
@@ -421,6 +424,8 @@ Result<void> World::run_line(const std::string& line) {
   } else if (verb == "lose_disk") {
     const NodeIndex node = list(words[1])[0];
     nodes_[node] = {.records = {VotesLostRecord{7}}, .start = {config_, node_id(node), kGenesis}};
+  } else if (verb == "downgrade" || verb == "upgrade") {
+    nodes_[list(words[1])[0]].is_outdated = verb == "downgrade";
   } else if (verb == "crash") {
     nodes_[list(words[1])[0]].core.reset();
   } else if (verb == "stop") {

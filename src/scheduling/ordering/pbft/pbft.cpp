@@ -160,9 +160,8 @@ void Pbft::on_executed(const ExecutionSummary& summary, Effects& effects) {
   it->second.executed = summary;
   note_execution(it->second.executing_since);
   Slot* slot = slot_of(number);
-  if (slot && slot->claim && slot->claim->prepared.proposal == summary.proposal && slot->claim->header != Hash() &&
-      !check_header(number, slot->claim->header, summary.header, effects))
-    return;
+  if (slot && slot->claim && slot->claim->prepared.proposal == summary.proposal && slot->claim->header != Hash())
+    compare_with_own_vote(number, slot->claim->header, summary.header, effects);
   if (PLANTED(epoch_at_execution) && slot && summary.next_config && number == decided_.number + 1)
     slot->certificate = Certificate{epoch(), view_, number, summary.proposal, summary.header, {}};
   check_results_agree(number, effects);
@@ -316,7 +315,7 @@ bool Pbft::decide_next(Effects& effects) {
   note_pace();
   progress_at_ = now_;
   failed_views_ = 0;
-  fault_.reset();
+  end_dissent(*known.executed);
   effects.push_back(Decide{known.proposal, certificate, *known.executed});
   known_.erase(certificate.proposal);                          // its overlay lives until the host has appended it
   if (known.executed->next_config) switch_epoch(*known.executed->next_config, effects);

@@ -64,9 +64,8 @@ void Raft::on_executed(const ExecutionSummary& summary, Effects& effects) {
   known->second.executed = summary;
   const BlockNumber number = known->second.proposal.head.number;
   const auto logged = log_.find(number);
-  if (logged != log_.end() && logged->second.proposal == summary.proposal &&
-      !check_header(number, logged->second.header, summary.header, effects))
-    return;
+  if (logged != log_.end() && logged->second.proposal == summary.proposal)
+    compare_with_own_vote(number, logged->second.header, summary.header, effects);
   if (const Slot* slot = slot_of(number))
     for (NodeIndex node = 0; node < sealers_.size(); ++node)
       if (const Commit* vote = slot->commits.find(node, term_)) compare_commit(*vote, node, effects);

@@ -193,6 +193,7 @@ bool Raft::decide_next(Effects& effects) {
   const ProposalHead& head = known.proposal.head;
   decided_ = {number, certificate.proposal, certificate.header, head.time_ms, certificate};
   decided_at_ = awake_ms_;
+  end_dissent(*known.executed);
   failed_terms_ = 0;
   last_proposer_ = head.proposer;
   slots_.erase(slot);
