@@ -181,9 +181,9 @@ async function workbenchForgets(newTab) {
     await press(form, 'Send');
     await see(form, 'an address without code');
   });
+  const reloaded = page.waitForEvent('load', { timeout: 120_000 }); // The page reloads itself when it finds another chain.
   await withProgram(args, async () => {
-    await panel.waitFor({ state: 'detached' });
-    await page.reload();
+    await reloaded;
     await see(page, 'Compile first');
     assert.equal(await panel.count(), 0);
   });
