@@ -143,6 +143,7 @@ hanse_scenario(all privacy --sample)
 hanse_scenario(all confidential/sm --stages sm)
 hanse_scenario(all confidential/keys --stages keys)
 hanse_scenario(all archive)
+hanse_scenario(all repair)
 hanse_scenario(all ethereum-migration/recorded --stages recorded,changes,kills --stride 9)
 hanse_scenario(all retention)
 hanse_scenario(all export/rest --skip faults --sql-test $<TARGET_FILE:apps_export_sql_test>

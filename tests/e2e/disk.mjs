@@ -123,26 +123,27 @@ async function changedFile(chain, i, ending, where) {
   console.log(`${ending}: named, set aside, fetched again`);
 }
 
-// It opens, and a block in the middle of a table cannot be read: the node gives the store up by itself.
+// It opens, and a block in the middle of a table cannot be read: the node repairs the file by itself.
 async function changedWhileRunning(chain, i) {
   await decide(chain, 0, 20, '0x' + '22'.repeat(20_000));
   await stop(chain, i);
   const file = largest(data(chain, i), '.sst'), before = aside(chain, i);
   flip(file, Math.floor(statSync(file).size / 2));
   await start(chain, i);
-  const { pid } = chain.status()[i], highest = await number(chain, i);
-  for (let block = 1; block <= highest && aside(chain, i) === before; block++) {
+  const { pid } = chain.status()[i], highest = await number(chain, 0);
+  for (let block = 1; block <= highest; block++) {
     const right = await rpc(chain.web3(0), 'eth_getBlockByNumber', '0x' + block.toString(16), true);
     const read = await rpc(chain.web3(i), 'eth_getBlockByNumber', '0x' + block.toString(16), true).catch(() => null);
     assert(!read || JSON.stringify(read) === JSON.stringify(right), `block ${block} was answered wrongly`);
   }
-  await until('the store is given up', 20_000, () => aside(chain, i) === before + 1);
+  await until('the file is repaired', 20_000, () => log(chain, i).includes(`repaired ${file}`));
+  assert(aside(chain, i) === before, 'the database was set aside');
   await until('it answers again', 20_000, () => number(chain, i));
   await level(chain, every);
   assert(log(chain, i).includes(file.split('/').pop()), `${file} is not named in the log`);
   assert(chain.status()[i].pid === pid, 'another process');
   assert((await health(chain, i)).status === 200, 'not well again');
-  console.log('a table, while it was read: nothing wrong was answered; set aside and fetched again without a restart');
+  console.log('a table, while it was read: nothing wrong was answered; repaired by the same process');
 }
 
 // Who lost its votes is silent, and votes again once nothing that it may have voted for is undecided.

@@ -289,6 +289,19 @@ async function changedByte(chain, nodes, i) {
   console.log('a changed byte is named; the store that replaces it is encrypted too');
 }
 
+// Each kind of entry has a file of its own, so the three largest need both a patch and a rebuild.
+async function changedTables(chain, nodes, i) {
+  const tables = () => filesIn(dataOf(chain, i)).filter(path => path.endsWith('.sst.enc')).sort((a, b) => statSync(b).size - statSync(a).size);
+  for (const rank of [0, 1, 2]) {
+    await kill(nodes[i], 'SIGTERM');
+    flip(tables()[rank], readFileSync(tables()[rank]));
+    nodes[i] = await start(chain, i);
+    await until('it is repaired', 60_000, () => chain.jsonLater('storage', 'verify', nodeOf(chain, i)));
+  }
+  expectNothingShown(nodeOf(chain, i));
+  console.log(readFileSync(join(nodeOf(chain, i), 'log/node.log'), 'utf8').match(/repaired .*/g).join('\n'));
+}
+
 async function aNewChain(chain) {
   const nodes = await chain.all(i => start(chain, i)), backup = join(outside, 'backup');
   await plant(chain, 5);
@@ -296,6 +309,7 @@ async function aNewChain(chain) {
   expectNothingShown(backup, ...await chain.all(i => nodeOf(chain, i)));
   console.log('with encryption four nodes, their logs and a backup show none');
   await rotateUnderLoad(chain, nodes);
+  await changedTables(chain, nodes, 2);
   await changedByte(chain, nodes, 1);
   await kill(nodes[0], 'SIGTERM');
   renameSync(dataOf(chain, 0), join(outside, 'lost'));

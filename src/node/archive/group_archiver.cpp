@@ -15,8 +15,9 @@ std::string short_id(const NodeId& node) { return to_hex(node).substr(0, 16); }
 }  // namespace
 
 GroupArchiver::GroupArchiver(GroupHost& host, const GroupIndex& index, decltype(Network::send) send,
-                             ArchiverContext context)
+                             ArchiverContext context, std::shared_ptr<const ledger::LedgerView> damaged_ledger)
     : host_(host),
+      damaged_ledger_(std::move(damaged_ledger)),
       index_(index),
       send_(std::move(send)),
       context_(std::move(context)),
@@ -35,7 +36,7 @@ GroupRoutes GroupArchiver::routes() {
 }
 
 void GroupArchiver::start() {
-  if (!context_.config.is_enabled()) return;
+  if (!context_.config.is_enabled() || damaged_ledger_) return;
   const std::lock_guard lock(mutex_);
   archiver_ = std::make_unique<Archiver>(context_, "group", host_.config().genesis.config.group_id, group_);
   archiver_->start();
@@ -77,12 +78,16 @@ Result<Bytes> GroupArchiver::request_blocks(BlockNumber last, const std::stop_to
   std::erase_if(peers, [&](const PeerHead& peer) { return peer.first_whole > last || peer.number < last; });
   if (peers.empty())
     return fail(Code::not_found, "neither [archive] directory nor a connected member has block {}", last);
-  const NodeId member = peers[request_count_++ % peers.size()].node;
+  return ask(peers[request_count_++ % peers.size()].node, encode_old_blocks_request(last), stop);
+}
+
+Result<Bytes> GroupArchiver::ask(const NodeId& member, Bytes request, const std::stop_token& stop) {
+  const std::lock_guard one_at_a_time(asking_);
   std::unique_lock lock(mutex_);
   awaited_ = member;
   response_.reset();
   lock.unlock();
-  send_({&member, 1}, std::make_shared<const Bytes>(encode_old_blocks_request(last)));
+  send_({&member, 1}, std::make_shared<const Bytes>(std::move(request)));
   lock.lock();
   responded_.wait_for(lock, stop, kOldBlocksTimeout, [this] { return response_.has_value(); });
   awaited_.reset();
@@ -104,7 +109,7 @@ bool GroupArchiver::passes(const NodeId& from, Bytes& message) {
 }
 
 void GroupArchiver::serve(const NodeId& from, Bytes request) {
-  auto view = host_.view();
+  auto view = damaged_ledger_ ? damaged_ledger_ : host_.view();
   if (serving_count_ >= kOldBlocksServedMax || !is_member(view->config(), from)) return;
   ++serving_count_;
   host_.client_jobs().post([this, from, request = std::move(request), view = std::move(view)] {

@@ -15,16 +15,20 @@ namespace hanse::node::archive {
 
 class GroupArchiver {
  public:
-  // `host` and `index` must outlive this object, and the host must stop before it is destroyed.
-  GroupArchiver(GroupHost& host, const GroupIndex& index, decltype(Network::send) send, ArchiverContext context);
+  // `host` and `index` must outlive this object, and the host must stop before it is destroyed. If the host is a
+  // placeholder, members are served from `damaged_ledger`.
+  GroupArchiver(GroupHost& host, const GroupIndex& index, decltype(Network::send) send, ArchiverContext context,
+                std::shared_ptr<const ledger::LedgerView> damaged_ledger = nullptr);
 
   // The host must run from start() until stop() has returned.
   void start();
   void stop();
 
-  // These two functions are thread-safe. passes() returns true if the message is not for the archiver.
+  // These functions are thread-safe. passes() returns true if the message is not for the archiver.
   bool passes(const NodeId& from, Bytes& message);
   std::optional<port::Problem> problem() const;
+  // Sends a request for old blocks, and waits for the response. Errors: timeout.
+  Result<Bytes> ask(const NodeId& member, Bytes request, const std::stop_token& stop);
 
  private:
   GroupRoutes routes();
@@ -33,6 +37,7 @@ class GroupArchiver {
   void serve(const NodeId& from, Bytes request);
 
   GroupHost& host_;
+  const std::shared_ptr<const ledger::LedgerView> damaged_ledger_;
   const GroupIndex& index_;
   const decltype(Network::send) send_;
   const ArchiverContext context_;
@@ -40,6 +45,7 @@ class GroupArchiver {
   std::atomic<int> serving_count_ = 0;
   std::size_t request_count_ = 0;
 
+  std::mutex asking_;
   mutable std::mutex mutex_;  // Guards the four members below.
   std::optional<NodeId> awaited_;
   std::optional<Bytes> response_;

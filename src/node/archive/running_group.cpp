@@ -17,32 +17,31 @@ constexpr std::size_t kResponseBytes = 1u << 20, kResponseItemsBytesMax = 64u <<
 
 struct OldBlocksRequest {
   BlockNumber last = 0;
-  static void fields(auto& self, auto&& field) { field(1, self.last); }
+  BlockNumber first = 0;  // Release 0.4.0 ignores it.
+  static void fields(auto& self, auto&& field) {
+    field(1, self.last);
+    field(2, self.first);
+  }
 };
 
 struct OldBlocksResponse {
   std::vector<Block> blocks;
-  static void fields(auto& self, auto&& field) { field(1, self.blocks); }
+  std::optional<BlockNumber> unreadable;  // The block at which the member met damage.
+  static void fields(auto& self, auto&& field) {
+    field(1, self.blocks);
+    field(2, self.unreadable);
+  }
 };
-
-Result<std::optional<ListedFile>> find_file_with(const std::string& folder, BlockNumber number) {
-  if (std::error_code ignored; folder.empty() || !std::filesystem::exists(folder, ignored)) return std::nullopt;
-  const auto files = TRY(list_files(folder));
-  const auto found = std::ranges::lower_bound(files, number, {}, &ListedFile::last);
-  if (found == files.end() || found->first > number) return std::nullopt;
-  return *found;
-}
 
 // Visits the blocks of a response, each once it is linked by hashes to the view's first complete block. The node will
 // serve their certificates, so those are verified too. Returns the oldest block.
 Result<BlockNumber> read_response(const ledger::LedgerView& view, const Origin& origin, BytesView message,
                                   const BlockVisitor& visit) {
-  const auto response = TRY(tars::decode<OldBlocksResponse>(message.subspan(1), kResponseItemsBytesMax));
   BlockNumber first = view.first_whole();
-  if (response.blocks.empty()) return fail(Code::not_found, "the member did not send block {}", first - 1);
+  const auto blocks = TRY(decode_old_blocks(message, first - 1));
   Hash hash = TRY(hash_before_first_whole(view));
   std::optional<proof::Members> members;
-  for (const Block& block : response.blocks) {
+  for (const Block& block : blocks) {
     if (--first < 1) return fail(Code::corrupt, "a member sent more blocks than exist");
     if (!members || !block.next_config.empty()) members.emplace(TRY(view.config_at(first)));
     auto proven =
@@ -58,21 +57,41 @@ Result<BlockNumber> read_response(const ledger::LedgerView& view, const Origin& 
 
 }  // namespace
 
-Bytes encode_old_blocks_request(BlockNumber last) {
+Result<std::optional<ListedFile>> find_file_with(const std::string& folder, BlockNumber number) {
+  if (std::error_code ignored; folder.empty() || !std::filesystem::exists(folder, ignored)) return std::nullopt;
+  const auto files = TRY(list_files(folder));
+  const auto found = std::ranges::lower_bound(files, number, {}, &ListedFile::last);
+  if (found == files.end() || found->first > number) return std::nullopt;
+  return *found;
+}
+
+Result<std::vector<Block>> decode_old_blocks(BytesView message, BlockNumber last) {
+  auto response = TRY(tars::decode<OldBlocksResponse>(message.subspan(1), kResponseItemsBytesMax));
+  if (!response.blocks.empty()) return std::move(response.blocks);
+  return fail(Code::not_found, "the member's copy of block {} is {}", last,
+              response.unreadable ? "damaged" : "missing");
+}
+
+Bytes encode_old_blocks_request(BlockNumber last, BlockNumber first) {
   Bytes message{kOldBlocksRequestKind};
-  tars::encode_to(message, OldBlocksRequest{last});
+  tars::encode_to(message, OldBlocksRequest{last, first});
   return message;
 }
 
 Result<Bytes> serve_old_blocks(const ledger::LedgerView& view, BytesView request) {
-  const BlockNumber last = TRY(tars::decode<OldBlocksRequest>(request.subspan(1))).last;
+  const auto [last, first] = TRY(tars::decode<OldBlocksRequest>(request.subspan(1)));
   OldBlocksResponse response;
   std::size_t bytes = 0;
-  for (BlockNumber number = last; number >= first_whole_of(view) && last <= view.head().number; --number) {
-    auto block = TRY(read_block(view, number));
-    bytes += tars::encode(block).size();
+  for (BlockNumber number = last; number >= std::max(first, first_whole_of(view)) && last <= view.head().number;
+       --number) {
+    auto block = read_block(view, number);
+    if (!block) {
+      response.unreadable = number;
+      break;
+    }
+    bytes += tars::encode(*block).size();
     if (bytes > kResponseBytes && !response.blocks.empty()) break;
-    response.blocks.push_back(std::move(block));
+    response.blocks.push_back(std::move(*block));
   }
   Bytes message{kOldBlocksResponseKind};
   tars::encode_to(message, response);

@@ -12,7 +12,11 @@ namespace hanse::node::archive {
 // The messages with which a member fetches old blocks (docs/internals/wire.md §5).
 inline constexpr std::uint8_t kOldBlocksRequestKind = 0x42, kOldBlocksResponseKind = 0x43;
 
-Bytes encode_old_blocks_request(BlockNumber last);
+Bytes encode_old_blocks_request(BlockNumber last, BlockNumber first = 0);
+// Returns the unverified blocks of the response to a request for `last`. Errors: not_found (it has none), bad_encoding.
+Result<std::vector<Block>> decode_old_blocks(BytesView message, BlockNumber last);
+// Returns the archive's file with that block, if there is one. `folder` may be empty or missing.
+Result<std::optional<ListedFile>> find_file_with(const std::string& folder, BlockNumber number);
 // Returns the response, which has the blocks from the requested one downwards. It has none if the view lacks that
 // block.
 Result<Bytes> serve_old_blocks(const ledger::LedgerView& view, BytesView request);

@@ -120,6 +120,15 @@ ExecutionSummary summary_of(const ExecutedProposal& executed) {
   return summary;
 }
 
+Result<ExecutedProposal> execute_serially(ExecutionJob job) {
+  const executor::ParallelExecution serial;
+  Unread unread;
+  auto block = TRY(executor::execute_block(context_of(job, serial, unread), plain(job.bodies), parent_state(job)));
+  if (unread.error()) return std::unexpected(*unread.error());
+  return ExecutedProposal{std::move(job.proposal), job.hash, std::move(job.config), std::move(job.bodies),
+                          std::move(block)};
+}
+
 Execution::Execution(Runtime& runtime, std::function<void(ExecutedPtr)> done, Log log, Executors* executors)
     : done_(std::move(done)), log_(std::move(log)), rows_jobs_(runtime.jobs()), jobs_(kJobsMax) {
   const auto [threads, few] = runtime.worker_limits();

@@ -49,6 +49,9 @@ struct ExecutionJob {
 // What scheduling has to know of it.
 ExecutionSummary summary_of(const ExecutedProposal& executed);
 
+// Executes the job on the caller's thread. Errors: those of reading the ledger.
+Result<ExecutedProposal> execute_serially(ExecutionJob job);
+
 class Execution {
  public:
   // `done` is called on the execution strand, once for each job that was not discarded. `executors` outlive this.

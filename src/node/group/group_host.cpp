@@ -324,6 +324,9 @@ Result<std::unique_ptr<GroupHost>> GroupHost::open(GroupHostConfig config, std::
                                                    Runtime& runtime, Registry& metrics, const Log& log,
                                                    std::unique_ptr<ledger::TrieRows> warm_tries) {
   auto opened = TRY(open_ledger(config, std::move(store), runtime.wall_ms(), std::move(warm_tries)));
+  if (const std::uint64_t unknown = opened->view()->config().features.bits & ~Features::known().bits)
+    return fail(Code::newer_data, "group {} uses features that this version does not support (0x{:x}); upgrade Hanse",
+                config.genesis.config.group_id, unknown);
   auto impl = std::make_unique<Impl>(std::move(config), std::move(opened), runtime, metrics, log);
   const auto saved = TRY(impl->ledger->view()->snapshot().get(key_of(ledger::Tag::saved_tries)));
   if (saved && tars::decode<ledger::SavedTries>(*saved).value_or(ledger::SavedTries()).partial)
@@ -342,6 +345,7 @@ void GroupHost::stop() { impl_->stop(); }
 
 void GroupHost::on_message(const NodeId& from, Bytes message) {
   CHECK(impl_->incoming);
+  if (impl_->config.is_placeholder) return;
   impl_->metrics.peer_bytes_in.add(message.size());
   impl_->incoming->push(from, std::move(message));
 }
@@ -443,7 +447,8 @@ TimeMs GroupHost::expire_subscribers() {
 }
 
 GroupHost::Status GroupHost::status() const {
-  std::string disk_trouble = impl_->monitor.store_error().value_or(Error()).text;
+  const auto error = impl_->monitor.store_error();
+  std::string disk_trouble = error && !is_damage(*error) ? error->text : "";
   const std::lock_guard lock(impl_->status_mutex);
   return {impl_->core_status, std::move(disk_trouble)};
 }
@@ -461,7 +466,7 @@ bool GroupHost::is_meeting_peers() const {
 bool GroupHost::is_serving() const {
   const Status now = status();
   if (!view()->has_state() || (!head_age().is_current() && !is_meeting_peers())) return false;
-  return now.core.condition != group::Condition::halted && now.disk_trouble.empty() && !impl_->hears_everybody();
+  return now.core.condition != group::Condition::halted && !impl_->monitor.store_error() && !impl_->hears_everybody();
 }
 
 std::vector<port::Problem> GroupHost::problems() const {

@@ -46,6 +46,7 @@ struct GroupHostConfig {
   // It is set in a failover pair, and is called on any thread. See failover::Pair.
   std::function<bool()> has_warm_standby = {};
   bool may_be_copy = false;        // As in group::Restored.
+  bool is_placeholder = false;     // It only keeps the group's connections while the real ledger is rebuilt.
   Executors* executors = nullptr;  // of the process, which outlive the host; null: it has none
 };
 
@@ -98,7 +99,7 @@ class GroupHost {
   const BodyStore& bodies() const;
   struct Status {
     group::GroupStatus core;
-    std::string disk_trouble;        // empty: writes succeed, and what was read was sound
+    std::string disk_trouble;  // empty: writes succeed
   };
   Status status() const;
   // It keeps growing while the group strand is held up. Read it before view(), which is then at least as new.

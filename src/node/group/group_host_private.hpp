@@ -67,7 +67,9 @@ struct GroupHost::Impl final : CoreHost {
   void list_pool();
   void publish_status();
   void claim_seat();
-  bool hears_everybody() const { return is_behind || is_isolated || !hanse::is_member(ledger->view()->config(), self); }
+  bool hears_everybody() const {
+    return config.is_placeholder || is_behind || is_isolated || !hanse::is_member(ledger->view()->config(), self);
+  }
 
   // ---- carry_out.cpp: the effects of the core (core_host.hpp)
   void flush_effects();

@@ -165,6 +165,20 @@ class Cluster {
   std::vector<std::unique_ptr<NodeService>> services_;
 };
 
+TEST(GroupHost, DoesNotOpenALedgerWithAnUnknownFeature) {
+  GroupHostConfig config{.key = key_of(1), .genesis = {}, .limits = {}};
+  config.genesis.config.sealers.push_back({config.key.public_key, 1});
+  const TemporaryFolder folder("ledger");
+  GroupConfig next = config.genesis.config;
+  next.features.bits |= std::uint64_t{1} << 63;
+  ASSERT_TRUE(ledger::Ledger::open(kv::open_rocksdb(folder.path()).value(), config.genesis).value()->amend({}, next));
+  Threads threads;
+  Registry registry;
+  const auto host = GroupHost::open(config, kv::open_rocksdb(folder.path()).value(), threads, registry, Log());
+  ASSERT_FALSE(host);
+  EXPECT_EQ(host.error().code, Code::newer_data);
+}
+
 TEST(GroupHost, ASingleNodeDecidesATransfer) {
   Cluster cluster(1);
   cluster.start();

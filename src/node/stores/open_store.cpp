@@ -14,6 +14,7 @@
 #include "scheduling/ordering/kinds.hpp"
 #include "scheduling/ordering/sealer_set.hpp"
 #include "storage/kv/access_check.hpp"
+#include "storage/kv/damaged_store.hpp"
 #include "storage/kv/tikv/open_tikv.hpp"
 
 namespace hanse::node {
@@ -44,10 +45,7 @@ Result<void> begin_journal(const StorePlace& place) {
   const auto journal = TRY(kv::open_rocksdb(place.folder, place.memory));
   const bool is_cluster_damaged = is_tikv_data_lost(place.folder);
   TRY(kv::plan_tikv_start(*journal, is_cluster_damaged ? kv::TikvStart::new_database : kv::TikvStart::rebuild));
-  auto log = TRY(ledger::ConsensusLog::load(*journal->snapshot()));
-  kv::WriteBatch batch;
-  add_votes_lost(log, batch, std::nullopt);
-  return journal->write(batch, true);
+  return note_votes_lost(*journal);
 }
 
 // Creates a genesis-only ledger, or on TiKV a new journal, with a record that stops this node from voting.
@@ -109,7 +107,9 @@ Result<void> check_mark(const StorePlace& place, StoreState state) {
       place.folder, owner_file(place.folder), lost_file(place.folder));
 }
 
-Result<std::unique_ptr<kv::KvStore>> open_once(const StorePlace& place, const Log& log) {
+}  // namespace
+
+Result<std::unique_ptr<kv::KvStore>> open_intact_store(const StorePlace& place, const Log& log) {
   for (const std::string& path :
        {place.folder, owner_file(place.folder), lost_file(place.folder), kept_config(place.folder)})
     TRY(kv::check_access(path));
@@ -121,10 +121,9 @@ Result<std::unique_ptr<kv::KvStore>> open_once(const StorePlace& place, const Lo
   auto store = TRY(kv::open_rocksdb(place.folder, place.memory));
   if (TRY(read_store_owner(place.folder)).value_or("").empty())
     TRY(write_store_owner(place.folder, to_hex(place.self)));
+  kv::start_scrubbing(*store);
   return store;
 }
-
-}  // namespace
 
 StorePlace place_of(const NodeConfig& config, const GroupFolder& group, const Genesis& genesis, const NodeId& self,
                     const kv::StoreMemory& memory) {
@@ -230,16 +229,27 @@ Result<std::uint64_t> note_votes_lost(ledger::Ledger& ledger, std::optional<orde
   return question;
 }
 
-Result<std::unique_ptr<kv::KvStore>> open_store(const StorePlace& place, const Log& log) {
-  auto store = open_once(place, log);
-  if (store || store.error().code != Code::corrupt) return store;
+Result<void> note_votes_lost(kv::KvStore& store) {
+  auto log = TRY(ledger::ConsensusLog::load(*store.snapshot()));
+  kv::WriteBatch batch;
+  add_votes_lost(log, batch, std::nullopt);
+  return store.write(batch, true);
+}
+
+Result<void> give_up_damaged_store(const StorePlace& place, const Error& damage, const Log& log) {
   if (!can_fetch_again(place))
     return fail(
-        Code::corrupt, "{}; the group has no quorum without this node, so {}", store.error().text,
+        Code::corrupt, "{}; the group has no quorum without this node, so {}", damage.text,
         place.tikv ? "move the journal away and run `hanse storage rebuild-journal`" : "restore it from a backup");
-  log.error("{}", store.error().text);
-  TRY(give_up_store(place.folder, store.error().text));
-  return open_once(place, log);
+  log.error("{}", damage.text);
+  return give_up_store(place.folder, damage.text);
+}
+
+Result<std::unique_ptr<kv::KvStore>> open_store(const StorePlace& place, const Log& log) {
+  auto store = open_intact_store(place, log);
+  if (store || store.error().code != Code::corrupt) return store;
+  TRY(give_up_damaged_store(place, store.error(), log));
+  return open_intact_store(place, log);
 }
 
 }  // namespace hanse::node

@@ -2,7 +2,7 @@
 // Copyright the Hanse authors
 // The store of a group on the disk, between one start and the next. Beside the data folder stands a mark that remembers
 // under which node key its votes were cast: without them this node must not vote as if it had never voted
-// (docs/internals/storage.md §5). A store that is damaged, in a group whose other members are a quorum, is set aside,
+// (docs/internals/storage.md §5). A store that is lost, in a group whose other members are a quorum, is set aside,
 // and a new ledger begins with the record that the votes are lost; blocks come from the others, and the core knows when
 // it may vote again.
 //
@@ -53,6 +53,11 @@ kv::TikvCluster cluster_of(const TikvSettings& settings);
 std::string owner_of(const StorePlace& place);
 
 // Errors: bad_config (the folder is gone, or another key wrote it), in_use, newer_data, older_data, corrupt, io.
+Result<std::unique_ptr<kv::KvStore>> open_intact_store(const StorePlace& place, const Log& log);
+// Marks the database as lost. Errors: corrupt (the group has no quorum without this node), io.
+Result<void> give_up_damaged_store(const StorePlace& place, const Error& damage, const Log& log);
+// Combines the two: a database that does not open is replaced by an empty one. A ledger that node/repair can rebuild
+// must be opened with open_intact_store().
 Result<std::unique_ptr<kv::KvStore>> open_store(const StorePlace& place, const Log& log);
 
 // In each new epoch. One of an earlier epoch than is known changes nothing: a ledger that began again comes past them all.
@@ -69,6 +74,7 @@ bool takes_writes(const std::string& folder);
 // The node that opens this ledger next is silent until nothing that it may have voted for is undecided. Answers the
 // question of its VotesLostRecord. With `backup` it may also vote once it has the blocks of all other members.
 Result<std::uint64_t> note_votes_lost(ledger::Ledger& ledger, std::optional<ordering::RestoredBackup> backup = {});
+Result<void> note_votes_lost(kv::KvStore& store);  // Does the same in a database that no ledger has opened.
 
 // By the ledger of a node that is silent; what stands there is set aside.
 Result<void> replace_store(const StorePlace& place, const Log& log);

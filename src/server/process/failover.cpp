@@ -14,6 +14,7 @@
 #include "base/utc_time.hpp"
 #include "fabric/service/credentials.hpp"
 #include "node/failover/settings_link.hpp"
+#include "node/repair/patch.hpp"
 #include "node/settings/settings_sync.hpp"
 #include "node/stores/open_store.hpp"
 #include "node/stores/promotion.hpp"
@@ -97,6 +98,7 @@ Result<void> Failover::Impl::open_stores(const MemoryShare& memory) {
     if (group.status != GroupStatus::running) continue;
     const auto host = TRY(read_host_config(config, group, memory));
     const StorePlace place = place_of(config, group, host.genesis, host.key.public_key, memory.store);
+    TRY(repair::apply_patch(place, log));
     auto store = open_store(place, log);
     if (!store && store.error().code != Code::in_use &&
         (is_given_up(place.folder) || store.error().code == Code::corrupt))

@@ -7,6 +7,8 @@
 #include "node/archive/group_archiver.hpp"
 #include "node/config/group_status.hpp"
 #include "node/queries/current_head.hpp"
+#include "node/repair/patch.hpp"
+#include "node/repair/repairer.hpp"
 #include "node/runtime/client_jobs.hpp"
 #include "node/runtime/threads.hpp"
 #include "node/snapshot/snapshots.hpp"
@@ -49,13 +51,29 @@ ArchiveConfig archive_config_for(const NodeConfig& config, const ledger::LedgerV
 
 // Rejects a pair's database. Only etcd knows which one has all votes, because the last primary may have been replaced.
 Result<std::unique_ptr<kv::KvStore>> open_unpaired(const StorePlace& place, const Log& log) {
-  auto store = open_store(place, log);
+  auto store = open_intact_store(place, log);
   const auto mark = TRY(store ? failover::read_mark(**store) : pass(store));
   if (mark.id == 0) return store;
   return fail(Code::bad_config,
               "{} belongs to a failover pair and may lack this node's latest votes; put the [failover] section "
               "back, or see docs/operate/runbooks/sites.md#no-primary",
               place.folder);
+}
+
+// Returns a host that has only the genesis block, in memory, and never votes.
+Result<std::unique_ptr<GroupHost>> open_placeholder(GroupHostConfig config, Runtime& runtime, Registry& metrics,
+                                                    const Log& log) {
+  auto store = kv::open_memory();
+  TRY(note_votes_lost(*store));
+  config.is_placeholder = true;
+  config.may_be_copy = false;
+  return GroupHost::open(std::move(config), std::move(store), runtime, metrics, log);
+}
+
+std::vector<NodeId> connected_peers(const GroupHost& host) {
+  std::vector<NodeId> nodes;
+  for (const PeerHead& peer : host.status().core.peers) nodes.push_back(peer.node);
+  return nodes;
 }
 
 }  // namespace
@@ -125,6 +143,7 @@ struct GroupSlot::Running {
   GenesisCheck genesis;
   NodeService service;
   std::optional<archive::GroupArchiver> archiver;  // Set before the host starts.
+  std::optional<repair::Repairer> repairer;        // Set before the host starts.
   std::optional<Epoch> kept_epoch;                 // the epoch that save_config() last saved
   std::atomic<std::size_t> remote_read_count = 0;  // Waiting or running.
   // Set on TiKV, where a read can take seconds. On a link's thread, that would stop the heartbeats and drop the link.
@@ -143,23 +162,38 @@ GroupSlot::GroupSlot(port::GroupName name, Runtime& runtime, Registry& metrics, 
                 .index = port::local<port::IndexPort>(index_)} {}
 GroupSlot::~GroupSlot() { close(); }
 
-// A database that opens but has unreadable entries is replaced like one that does not open. A pair's database stays
-// open, so it is replaced at the next start.
-Result<std::unique_ptr<GroupHost>> GroupSlot::open_host(const StorePlace& place, const GroupHostConfig& config,
-                                                        failover::Pair* pair) {
+// A damaged database that does not open is rebuilt if possible: `damaged` is then set, and the host is a placeholder.
+// Otherwise it is replaced. A pair's database stays open, so it is replaced at the next start.
+Result<std::unique_ptr<GroupHost>> GroupSlot::open_host(const StorePlace& place, GroupHostConfig config,
+                                                        failover::Pair* pair, bool has_archive,
+                                                        std::optional<repair::DamagedLedger>& damaged) {
+  if (pair == nullptr) {
+    TRY(repair::finish_rebuild(place, log_));
+    TRY(repair::apply_patch(place, log_));
+  }
   TRY(install_fetched_store(place));
   for (bool again = false;; again = true) {
     auto store = pair ? pair->store(name_.id) : open_unpaired(place, log_);
-    if (!store) return pass(store);
-    store = served_store(place, std::move(*store), log_);
+    const bool has_journal = store.has_value();
+    if (store) store = served_store(place, std::move(*store), log_);
     const bool is_opened = store.has_value();
     auto tries = pair ? pair->take_tries(name_.id) : nullptr;
     auto host =
         store ? GroupHost::open(config, std::move(*store), runtime_, metrics_, log_, std::move(tries)) : pass(store);
-    if (host || again || host.error().code != Code::corrupt || !can_fetch_again(place)) return host;
-    log_.error("{}: {}", place.folder, host.error().text);
-    const bool is_damaged_in_tikv = place.tikv && (is_opened || host.error().cause == Cause::tikv_failure);
-    TRY((is_damaged_in_tikv ? give_up_tikv_data : give_up_store)(place.folder, host.error().text));
+    if (host || again || host.error().code != Code::corrupt) return host;
+
+    if (pair == nullptr && !place.tikv) damaged = TRY(repair::open_damaged_ledger(place));
+    if (damaged && repair::can_rebuild(place, *damaged->view, has_archive) &&
+        (damaged->votes || can_fetch_again(place))) {
+      log_.error("rebuilding {}: {}", place.folder, host.error().text);
+      return open_placeholder(std::move(config), runtime_, metrics_, log_);
+    }
+    damaged.reset();
+    if (place.tikv && has_journal && (is_opened || host.error().cause == Cause::tikv_failure)) {
+      if (!can_fetch_again(place)) return host;
+      TRY(give_up_tikv_data(place.folder, host.error().text));
+    }
+    TRY(give_up_damaged_store(place, host.error(), log_));
     if (pair) return host;
   }
 }
@@ -175,9 +209,13 @@ Result<void> GroupSlot::start(const NodeConfig& config, const GroupFolder& group
   if (pair) of_host.has_warm_standby = [pair] { return pair->has_warm_standby(); };
   of_host.may_be_copy = pair == nullptr && !data_folder.empty() && may_be_copy(data_folder);
   const StorePlace place = place_of(config, group, of_host.genesis, of_host.key.public_key, memory.store);
+  const std::string archive_folder =
+      config.archive.directory.empty() ? "" : config.archive.directory + "/group/" + name_.id;
+  std::optional<repair::DamagedLedger> damaged;
   auto host = TRY(data_folder.empty() ? GroupHost::open(of_host, kv::open_memory(), runtime_, metrics_, log_)
-                                      : open_host(place, of_host, pair));
-  if (!host->view()->config().features.has(Feature::governance))
+                                      : open_host(place, of_host, pair, !archive_folder.empty(), damaged));
+  const bool is_placeholder = damaged.has_value();
+  if (!is_placeholder && !host->view()->config().features.has(Feature::governance))
     log_.warn("{}; create a committee with `hanse committee new`", kOpenGroup);
   std::optional<SnapshotJoin> join;
   const bool lacks_state = host->view()->head().lacks_state;
@@ -186,9 +224,10 @@ Result<void> GroupSlot::start(const NodeConfig& config, const GroupFolder& group
                 name_.id,
                 pair != nullptr ? "restore a backup, or move the database away and start once without [failover]"
                                 : "set [storage] engine = rocksdb");
-  if (lacks_state || (config.joining == Joining::snapshot && !data_folder.empty())) join = {data_folder, memory.store};
-  running_ =
-      std::make_unique<Running>(std::move(host), data_folder, config.name, network, runtime_, std::move(join), log_);
+  if (lacks_state || (config.joining == Joining::snapshot && !data_folder.empty() && !is_placeholder))
+    join = {data_folder, memory.store};
+  running_ = std::make_unique<Running>(std::move(host), is_placeholder ? "" : data_folder, config.name, network,
+                                       runtime_, std::move(join), log_);
   if (place.tikv) {
     running_->tikv.emplace(cluster_of(*place.tikv), metrics_, name_.id);
     running_->remote_reads.emplace(kRemoteReadThreads);
@@ -196,18 +235,30 @@ Result<void> GroupSlot::start(const NodeConfig& config, const GroupFolder& group
   const std::string keys_file = is_encrypted(config) ? keys_file_in(config.folder) : "";
   const ArchiveConfig retention = archive_config_for(config, *running_->host->view());
   running_->archiver.emplace(*running_->host, index_, network.send,
-                             archive::ArchiverContext{retention, keys_file, metrics_, log_.with("archive")});
+                             archive::ArchiverContext{retention, keys_file, metrics_, log_.with("archive")},
+                             damaged ? damaged->view : nullptr);
+  GroupHost& running_host = *running_->host;
+  running_->repairer.emplace(
+      running_host,
+      repair::RepairContext{place_of(config, group, running_host.config().genesis, place.self, memory.store),
+                            {archive_folder, [&running_host] { return connected_peers(running_host); },
+                             std::bind_front(&archive::GroupArchiver::ask, &*running_->archiver)},
+                            pair != nullptr,
+                            std::move(damaged),
+                            log_});
   network.facts = [of_process = std::move(network.facts), &group = *running_] {
     NetworkFacts facts = of_process();
     facts.other_genesis = group.genesis.differences();
     if (group.tikv) std::ranges::move(group.tikv->problems(), std::back_inserter(facts.of_site));
     if (auto problem = group.archiver->problem()) facts.of_site.push_back(std::move(*problem));
+    if (auto problem = group.repairer->problem()) facts.of_site.push_back(std::move(*problem));
     return facts;
   };
   running_->save_identity();
   running_->host->start(std::move(network));
   guard_.open(*running_);
   is_stopped_ = false;
+  if (is_placeholder) return {};
   const std::string index_folder = data_folder.empty() ? "" : folder_of(group) + "/index";
   index_.open({config.console.index, name_.suite, index_folder, data_folder.empty()}, endpoint_.node,
               log_.with("index"));
@@ -226,6 +277,7 @@ void GroupSlot::begin_handover() {
 bool GroupSlot::has_handed_over() const { return !running_ || running_->host->status().core.has_handed_over; }
 
 void GroupSlot::close() {
+  if (running_) running_->repairer->stop();
   if (running_) running_->archiver->stop();  // A closed index holds no blocks.
   index_.close();
   guard_.close();
@@ -247,17 +299,12 @@ bool GroupSlot::must_restart() {
   Running& group = *running_;
   group.snapshots.expire();
   group.service.expire();
-  if (group.data_folder.empty() || group.snapshots.is_fetched()) return group.snapshots.is_fetched();
+  if (group.snapshots.is_fetched()) return true;
+  if (group.data_folder.empty()) return group.host->config().is_placeholder && group.repairer->poll();
   group.save_config(log_);
   group.save_identity();
   const auto broken = group.host->broken_store();
-  if (!broken || (broken->code == Code::corrupt && !can_fetch_again(group.place()))) return false;
-  if (!takes_writes(group.data_folder)) return false;  // neither a new store nor the old one would open
-  if (broken->code != Code::corrupt) return true;
-  const auto marked =
-      (broken->cause == Cause::tikv_failure ? give_up_tikv_data : give_up_store)(group.data_folder, broken->text);
-  if (!marked) log_.error("{}", marked.error().text);
-  return marked.has_value();
+  return group.repairer->poll() || (broken && broken->code != Code::corrupt && takes_writes(group.data_folder));
 }
 
 void GroupSlot::answer_copy_request() {
@@ -287,7 +334,10 @@ void GroupSlot::handle(Request request, port::ReplyTo<Request> reply) {
   };
   constexpr bool kMayRead = !kMayStillRun && !std::same_as<Request, port::GetHead>;
   guard_.use([&](Running& group) {
-    if (!kMayRead || !group.remote_reads) {
+    if (group.host->config().is_placeholder && !std::same_as<Request, port::GetStatus>) {
+      explained(fail(Code::unreachable, "this node is rebuilding its damaged database of group {}; use another node",
+                     name_.id));
+    } else if (!kMayRead || !group.remote_reads) {
       group.service.serve(std::move(request), std::move(explained));
     } else if (group.remote_read_count >= kRemoteReadsMax) {
       explained(fail(Code::rate_limited, "too many requests are waiting for TiKV; try again later"));

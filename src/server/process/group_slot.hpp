@@ -16,6 +16,9 @@
 #include "node/stores/open_store.hpp"
 
 namespace hanse::node {
+namespace repair {
+struct DamagedLedger;
+}
 
 // Reads genesis and key. Errors: io, bad_key, bad_config.
 Result<GroupHostConfig> read_host_config(const NodeConfig& config, const GroupFolder& group, const MemoryShare& memory);
@@ -54,8 +57,8 @@ class GroupSlot {
 
  private:
   struct Running;
-  Result<std::unique_ptr<GroupHost>> open_host(const StorePlace& place, const GroupHostConfig& config,
-                                               failover::Pair* pair);
+  Result<std::unique_ptr<GroupHost>> open_host(const StorePlace& place, GroupHostConfig config, failover::Pair* pair,
+                                               bool has_archive, std::optional<repair::DamagedLedger>& damaged);
   template <class Value, class Ask>
   Value ask_or(Value otherwise, const Ask& ask);
 

@@ -115,6 +115,15 @@ void NodeProcess::Impl::stop_group(GroupSlot& group) {
   log.info("group {} has stopped", id);
 }
 
+// The other groups, the channels and the ports keep working meanwhile.
+Result<void> NodeProcess::Impl::restart_group(GroupSlot& group) {
+  const auto folder = std::ranges::find(settings.groups, group.name().id, &GroupFolder::id);
+  stop_group(group);
+  TRY(start_group(*folder));
+  add_web3_paths();
+  return {};
+}
+
 Result<void> NodeProcess::Impl::follow_folder(GroupsReport& report) {
   auto read = TRY(load_node_config(settings.folder));
   if (failover) {
@@ -458,7 +467,8 @@ std::chrono::milliseconds NodeProcess::poll_interval() const {
 
 bool NodeProcess::must_restart() {
   bool must = impl_->failover && impl_->failover->must_restart();
-  for (GroupSlot& group : impl_->groups) must |= group.must_restart();
+  for (GroupSlot& group : impl_->groups)
+    if (group.must_restart()) must = must || impl_->failover || !impl_->restart_group(group);
   return must;
 }
 

@@ -30,9 +30,9 @@ class NodeProcess {
   // From now on, publishes the settings in force (running_settings.hpp). The caller must hold the directory's lock.
   void publish_settings();
 
-  // Returns true if a failed database can be fixed by restarting the node within this process: it is damaged and other
-  // members can replace it, or its disk is writable again. Call it periodically. It also saves what a restart needs to
-  // know about a group whose database is unreadable (open_store.hpp).
+  // Restarts each group whose database has been repaired or fetched, or whose disk is writable again. Returns true if
+  // that takes a restart of the whole node within this process, as in a failover pair. Call it periodically. It also
+  // saves what a restart needs to know about a group whose database is unreadable (open_store.hpp).
   bool must_restart();
 
   // With [failover], starts the groups and listeners once the process is primary; until then the other functions do

@@ -48,6 +48,7 @@ struct NodeProcess::Impl {
   Result<GroupSlot*> slot_for(const GroupFolder& group);
   Result<void> start_group(const GroupFolder& group);
   void stop_group(GroupSlot& group);
+  Result<void> restart_group(GroupSlot& group);
   Result<void> follow_folder(GroupsReport& report);
   gateway::NodeKeys node_keys();
   void add_web3_paths();

@@ -6,6 +6,7 @@
 #include "protocol/ethereum/ethereum_header.hpp"
 #include "protocol/proof/proof_errors.hpp"
 #include "storage/commitment/cached_state.hpp"
+#include "storage/ledger/block_rows.hpp"
 #include "storage/ledger/trie_rows.hpp"
 
 namespace hanse::ledger {
@@ -206,16 +207,14 @@ Result<std::vector<Receipt>> LedgerView::receipts(BlockNumber number) const {
 
 Result<void> LedgerView::each_sized(Tag tag, BlockNumber number,
                                     const std::function<Result<void>(BytesView)>& visit) const {
-  Result<void> good = keeps_whole(number);
-  if (!good) return good;
-  const auto done = snapshot_->scan(key_of(tag, number), key_of(tag, number + 1), [&](BytesView, BytesView row) {
-    while (good && !row.empty()) {
-      const auto value = take_sized(row);
-      good = value ? visit(*value) : pass(value);
+  TRY(keeps_whole(number));
+  return each_block_row(*this, tag, number, [&](BytesView, BytesView row) -> Result<void> {
+    while (!row.empty()) {
+      const auto value = TRY(take_sized(row));
+      TRY(visit(value));
     }
-    return good.has_value();
+    return {};
   });
-  return done ? good : done;
 }
 
 Result<std::vector<Hash>> LedgerView::nonce_keys(BlockNumber number) const {

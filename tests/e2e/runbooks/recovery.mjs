@@ -90,8 +90,8 @@ export const damagedDatabase = {
     await book.step(2, net.victim.names, { only: 'stop' });
     for (const name of readdirSync(data).filter(one => one.startsWith('MANIFEST'))) writeFileSync(`${data}/${name}`, 'damaged'.repeat(100));
     await book.step(2, net.victim.names);
-    assert(readdirSync(`${data}/..`).some(name => name.startsWith('data.damaged-')), 'the database was not set aside');
     await net.assertRecovered();
+    assert(readdirSync(`${data}/..`).some(name => name.startsWith('data.damaged-')), 'the database was not set aside');
     await net.run(`rm -r ${data}.damaged-*`);
   },
 };

@@ -61,7 +61,8 @@ Voters voters_of(const HealthInputs& facts) {
   const ordering::SealerSet sealers(facts.config);
   Voters out{.quorum = static_cast<std::int64_t>(sealers.quorum())};
   const auto& [core, self] = std::tie(facts.core, facts.self);
-  const bool votes = !ordering::is_silent(core.condition) && !facts.store_error && !facts.device_error;
+  const bool writes = !facts.store_error || is_damage(*facts.store_error);
+  const bool votes = !ordering::is_silent(core.condition) && writes && !facts.device_error;
   for (const Sealer& sealer : facts.config.sealers) {
     if (sealer.node != self && std::ranges::find(core.peers, sealer.node, &PeerHead::node) == core.peers.end()) {
       out.away.push_back(sealer.node);
@@ -279,7 +280,10 @@ Health evaluate_health(const HealthInputs& facts) {
     out.problems.push_back(
         {ProblemKind::halted, Severity::stopped, "halted: " + core.halt_reason,
          "do not let this node vote until it is repaired; see docs/operate/runbooks/consensus.md#halted-group"});
-  if (facts.store_error)
+  if (facts.store_error && is_damage(*facts.store_error))
+    out.problems.push_back({ProblemKind::disk_failing, Severity::error,
+                            "the database is damaged: " + facts.store_error->text, fix_of_disk(*facts.store_error)});
+  else if (facts.store_error)
     out.problems.push_back({ProblemKind::disk_failing, Severity::stopped, "halted: " + facts.store_error->text,
                             fix_of_disk(*facts.store_error)});
   else if (facts.store_outage)

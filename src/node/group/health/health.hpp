@@ -44,6 +44,9 @@ struct Health {
   std::int64_t margin = 0;  // The weight that may still fail. If negative, the weight that a quorum lacks.
 };
 
+// Returns true for damage on the node's own disk. The node keeps working with all that is intact.
+inline bool is_damage(const Error& error) { return error.code == Code::corrupt && error.cause != Cause::tikv_failure; }
+
 Health evaluate_health(const HealthInputs& facts);
 
 // Logs one line when a problem has lasted for kLastsMs, and one when it ends. A change of its text is not logged.

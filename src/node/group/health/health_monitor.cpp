@@ -35,9 +35,11 @@ void HealthMonitor::set_write_error(const std::optional<Error>& error) {
 }
 
 std::optional<Error> HealthMonitor::store_error() const {
-  if (auto broken = ledger_.broken()) return broken;
+  auto broken = ledger_.broken();
+  if (broken && !is_damage(*broken)) return broken;
   const std::lock_guard lock(mutex_);
-  if (write_error_ || !low_disk_space_ || low_disk_space_->free_bytes >= kv::kSpareBytes) return write_error_;
+  if (write_error_) return write_error_;
+  if (!low_disk_space_ || low_disk_space_->free_bytes >= kv::kSpareBytes) return broken;
   return Error{Code::io, fmt::format("the disk has {} MiB left and writes are paused until it has {} MiB",
                                      low_disk_space_->free_bytes >> 20, kv::kSpareBytes >> 20)};
 }

@@ -132,6 +132,20 @@ std::optional<LogDamage> check_log(std::string_view log, LogEnd& end) {
   return std::nullopt;
 }
 
+void append_log_record(std::string& log, std::string_view record) {
+  constexpr char kWhole = 1, kFirst = 2, kMiddle = 3, kLast = 4;
+  for (bool is_first = true; !record.empty(); is_first = false) {
+    if (const std::size_t left = kBlockSize - log.size() % kBlockSize; left < kHeaderSize) log.append(left, '\0');
+    const std::string_view part = record.substr(0, kBlockSize - log.size() % kBlockSize - kHeaderSize);
+    record.remove_prefix(part.size());
+    const char kind = record.empty() ? (is_first ? kWhole : kLast) : (is_first ? kFirst : kMiddle);
+    const std::uint64_t header = masked(crc32c(crc32c(0, {&kind, 1}), part)) | std::uint64_t{part.size()} << 32 |
+                                 static_cast<std::uint64_t>(kind) << 48;
+    for (std::size_t i = 0; i < kHeaderSize; ++i) log.push_back(static_cast<char>(header >> (8 * i)));
+    log.append(part);
+  }
+}
+
 Result<void> check_logs(rocksdb::Env& env, const std::string& folder, bool mend) {
   std::vector<std::string> files;
   if (const auto listed = env.GetChildren(folder, &files); !listed.ok())

@@ -32,6 +32,9 @@ struct LogEnd {
 // `log` is the whole content of a file. A LogEnd with whole == log.size() is a log that was closed or killed, not torn.
 std::optional<LogDamage> check_log(std::string_view log, LogEnd& end);
 
+// Appends a record to the content of a log, in several fragments if it crosses the end of a block.
+void append_log_record(std::string& log, std::string_view record);
+
 // Checks every log of a store that no process has open. With `mend` the end of a write that was cut off is removed where
 // RocksDB would take it for damage. Errors: corrupt (names the file), io.
 Result<void> check_logs(rocksdb::Env& env, const std::string& folder, bool mend);

@@ -11,6 +11,7 @@
 #include "storage/kv/access_check.hpp"
 #include "storage/kv/rocksdb/diagnosis.hpp"
 #include "storage/kv/rocksdb/encryption/encrypted_files.hpp"
+#include "storage/kv/rocksdb/opened.hpp"
 #include "storage/kv/rocksdb/rocks_store.hpp"
 #include "storage/kv/verify_store.hpp"
 
@@ -89,6 +90,10 @@ Result<std::unique_ptr<KvStore>> open_rocksdb(const std::string& folder, const S
   auto store = open_rocksdb_on(machine(), folder, most, found.files);
   if (store && found.files) keep_thread(**store, std::jthread(follow_keys, std::ref(*found.files), found.node.file));
   return store;
+}
+
+Result<std::shared_ptr<EncryptedFiles>> encrypted_files_of(const std::string& folder) {
+  return TRY(files_of(folder, false)).files;
 }
 
 Result<void> inspect_rocksdb(const std::string& folder) {

@@ -14,6 +14,7 @@
 #include <chrono>
 #include <limits>
 
+#include "storage/kv/damaged_store.hpp"
 #include "storage/kv/erase_ranges.hpp"
 #include "storage/kv/format.hpp"
 #include "storage/kv/rocksdb/batch_writer.hpp"
@@ -26,10 +27,12 @@
 #include "storage/kv/rocksdb/hashed_rows.hpp"
 #include "storage/kv/rocksdb/live_copy.hpp"
 #include "storage/kv/rocksdb/log_check.hpp"
+#include "storage/kv/rocksdb/opened.hpp"
 #include "storage/kv/rocksdb/ordered_logs.hpp"
 #include "storage/kv/rocksdb/reclaimer.hpp"
 #include "storage/kv/rocksdb/rocks_snapshot.hpp"
 #include "storage/kv/rocksdb/rocks_store.hpp"
+#include "storage/kv/rocksdb/scrubber.hpp"
 #include "storage/kv/rocksdb/store_env.hpp"
 #include "storage/kv/rocksdb/table_check.hpp"
 #include "storage/kv/rocksdb/table_merger.hpp"
@@ -50,31 +53,6 @@ constexpr std::size_t kSyncEveryBytes = 1u << 20;         // so that no single s
 // A store runs one flush and three compactions at a time. It does not wait for write pressure to use all three, because
 // it has no soft limit on pending compaction bytes. All stores of a process share the threads.
 constexpr int kBackgroundJobs = 4, kFlushThreads = 4, kCompactionThreads = 8;
-
-std::shared_ptr<rocksdb::FileSystem> files_of(rocksdb::Env& disk, const std::shared_ptr<EncryptedFiles>& encrypted) {
-  return encrypted ? encrypted : disk.GetFileSystem();
-}
-
-// A store as RocksDB opened it; closed from the last member to the first.
-struct Opened {
-  Opened(rocksdb::Env& below, const std::shared_ptr<EncryptedFiles>& files, const Diagnosis& diagnosis)
-      : encrypted(files.get()),
-        logs(std::make_shared<OrderedLogs>(files_of(below, files))),
-        room(std::make_shared<CompactionRoom>(logs)),
-        merger(*room, diagnosis),
-        env(below, room, [this] { merger.run(); }) {}
-  ~Opened() { merger.stop(); }
-  EncryptedFiles* const encrypted;  // null: it is plain; the next member owns it
-  const std::shared_ptr<OrderedLogs> logs;
-  const std::shared_ptr<CompactionRoom> room;  // RocksDB's listener holds it too
-  TableMerger merger;
-  StoreEnv env;
-  SequenceCheck sequence_check;
-  std::shared_ptr<std::atomic<std::uint64_t>> forgotten_below = std::make_shared<std::atomic<std::uint64_t>>(0);
-  std::unique_ptr<rocksdb::DB> db;
-  std::unique_ptr<Families> families;
-  Families::OptionsOf options_of;
-};
 
 class RocksStore final : public KvStore {
  public:
@@ -143,6 +121,7 @@ class RocksStore final : public KvStore {
     return copy_live_files(db_, opened_->encrypted, folder);
   }
   void keep(std::jthread thread) { thread_ = std::move(thread); }
+  void start_scrubbing() { scrubber_ = std::jthread(scrub, std::ref(db_), std::ref(*diagnosis_)); }
 
   Result<void> erase_range(const KeyRange& range) {
     rocksdb::ColumnFamilyHandle* family = families_.of(range.first);
@@ -210,7 +189,7 @@ class RocksStore final : public KvStore {
   WriteClaim claim_;
   CompactionPace pace_;
   BatchWriter writer_;
-  std::jthread thread_;
+  std::jthread thread_, scrubber_;
   Reclaimer reclaimer_{db_, families_, [this] { return RocksStore::write({}, true).has_value(); }};
 };
 
@@ -232,7 +211,6 @@ rocksdb::BlockBasedTableOptions table_with(const StoreMemory& most) {
 rocksdb::Options options_with(rocksdb::Env& env, const std::shared_ptr<Diagnosis>& diagnosis, const StoreMemory& most) {
   rocksdb::Options options;
   options.create_if_missing = true;
-  options.paranoid_checks = true;
   options.wal_recovery_mode = rocksdb::WALRecoveryMode::kTolerateCorruptedTailRecords;
   options.db_write_buffer_size = most.write_buffer_bytes / 4 * 3;  // the rest takes rows while tables are written
   // The shared limit must trigger every flush. If one family's limit does and the next log cannot be created, RocksDB
@@ -316,16 +294,22 @@ rocksdb::ColumnFamilyOptions options_of(const std::string& name, const rocksdb::
   return family;
 }
 
+}  // namespace
+
 Result<std::unique_ptr<Opened>> open_with(rocksdb::Env& env, const std::shared_ptr<EncryptedFiles>& encrypted,
                                           const std::string& folder, const std::shared_ptr<Diagnosis>& diagnosis,
-                                          const StoreMemory& most, bool read_only, const TableLimits& limits = {}) {
+                                          const StoreMemory& most, OpenMode mode, const TableLimits& limits) {
   auto out = std::make_unique<Opened>(env, encrypted, *diagnosis);
   const rocksdb::BlockBasedTableOptions table = table_with(most);
   rocksdb::Options options = options_with(out->env, diagnosis, most);
   options.wal_filter = &out->sequence_check;
+  options.paranoid_checks = mode != OpenMode::read_damaged;
+  options.disable_auto_compactions = mode == OpenMode::replace_files;
   options.listeners.push_back(std::make_shared<WatchCompactions>(out->room));
   out->options_of = [=, below = out->forgotten_below](const std::string& name) {
-    return options_of(name, options, table, limits, below);
+    auto family = options_of(name, options, table, limits, below);
+    if (mode == OpenMode::replace_files) family.memtable_insert_with_hint_prefix_extractor.reset();
+    return family;
   };
   std::vector<std::string> names;
   if (const auto listed = Families::on_disk(options, folder, names); !listed.ok())
@@ -334,17 +318,16 @@ Result<std::unique_ptr<Opened>> open_with(rocksdb::Env& env, const std::shared_p
   for (const std::string& name : names) wanted.emplace_back(name, out->options_of(name));
   std::vector<rocksdb::ColumnFamilyHandle*> opened;
   rocksdb::DB* db = nullptr;
+  const bool read_only = mode == OpenMode::read || mode == OpenMode::read_damaged;
   const auto status = read_only ? rocksdb::DB::OpenForReadOnly(options, folder, wanted, &opened, &db)
                                 : rocksdb::DB::Open(options, folder, wanted, &opened, &db);
   out->db.reset(db);
-  if (const std::string& log = out->sequence_check.damaged_before(); !log.empty())
+  if (const std::string& log = out->sequence_check.damaged_before(); !log.empty() && options.paranoid_checks)
     return fail(Code::corrupt, "the database is damaged: batches are missing before {}", log);
   if (!status.ok()) return std::unexpected(diagnosis->error_of(status));
   out->families = std::make_unique<Families>(*db, std::move(opened));
   return out;
 }
-
-}  // namespace
 
 // Logs are checked under the folder's lock: one that another process is writing would look torn.
 Result<std::unique_ptr<KvStore>> open_rocksdb_on(rocksdb::Env& disk, const std::string& folder, const StoreMemory& most,
@@ -356,7 +339,7 @@ Result<std::unique_ptr<KvStore>> open_rocksdb_on(rocksdb::Env& disk, const std::
   auto aside = TRY(TablesAside::put(env, folder));
   disk.IncBackgroundThreadsIfNeeded(kFlushThreads, rocksdb::Env::HIGH);
   disk.IncBackgroundThreadsIfNeeded(kCompactionThreads, rocksdb::Env::LOW);
-  auto opened = open_with(disk, encrypted, folder, diagnosis, most, false, limits);
+  auto opened = open_with(disk, encrypted, folder, diagnosis, most, OpenMode::write, limits);
   if (!opened) {
     TRY(aside.back());
     if (opened.error().code == Code::corrupt) opened.error().text += aside.text();
@@ -385,7 +368,7 @@ Result<void> inspect_rocksdb_on(rocksdb::Env& disk, const std::string& folder,
     return std::unexpected(diagnosis->error_of(listed));
   for (const std::string& file : files)
     if (file.ends_with(".sst")) TRY(check_table(env, folder + "/" + file));
-  const auto opened = TRY(open_with(disk, encrypted, folder, diagnosis, {}, true));
+  const auto opened = TRY(open_with(disk, encrypted, folder, diagnosis, {}, OpenMode::read));
   if (const auto whole = reads_all ? opened->db->VerifyChecksum() : rocksdb::Status(); !whole.ok())
     return std::unexpected(diagnosis->error_of(whole));
   const auto row = TRY(read_row(*opened->db, *opened->families, {}, Bytes{kFormatTag}, *diagnosis));
@@ -396,7 +379,7 @@ Result<void> read_rocksdb_on(rocksdb::Env& disk, const std::string& folder,
                              const std::shared_ptr<EncryptedFiles>& encrypted,
                              const std::function<Result<void>(const Snapshot&)>& use) {
   const auto diagnosis = std::make_shared<Diagnosis>(folder);
-  const auto opened = TRY(open_with(disk, encrypted, folder, diagnosis, {}, true));
+  const auto opened = TRY(open_with(disk, encrypted, folder, diagnosis, {}, OpenMode::read));
   const RocksSnapshot snapshot(*opened->db, *opened->families, *diagnosis);
   const auto format = TRY(snapshot.get(Bytes{kFormatTag}));
   if (format) TRY(check_format_row(*format, folder));
@@ -404,6 +387,8 @@ Result<void> read_rocksdb_on(rocksdb::Env& disk, const std::string& folder,
 }
 
 void keep_thread(KvStore& store, std::jthread thread) { static_cast<RocksStore&>(store).keep(std::move(thread)); }
+
+void start_scrubbing(KvStore& store) { static_cast<RocksStore&>(store).start_scrubbing(); }
 
 Result<void> erase_ranges(const std::string& folder, std::span<const KeyRange> ranges) {
   const auto store = TRY(open_rocksdb(folder));
