@@ -64,14 +64,20 @@ Result<void> read_setting(Words values, ProposedChange& change) {
   return {};
 }
 
+// The committee takes a node ID in lower case, without a prefix.
+std::string bare_node_id(const std::string& text) {
+  const std::string id = in_lower_case(text);
+  return id.starts_with("0x") ? id.substr(2) : id;
+}
+
 Result<void> read_node(Words values, ProposedChange& change) {
-  change.name = in_lower_case(values[0]);
+  change.name = bare_node_id(values[0]);
   change.adds = true;
   return read_number(values[1], change.weight);
 }
 
 Result<void> read_node_removal(Words values, ProposedChange& change) {
-  change.name = in_lower_case(values[0]);
+  change.name = bare_node_id(values[0]);
   return {};
 }
 

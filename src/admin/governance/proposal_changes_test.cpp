@@ -31,6 +31,15 @@ TEST(ProposalChanges, AndJoinsThem) {
   EXPECT_TRUE(changes->at(2).adds);
 }
 
+TEST(ProposalChanges, ANodeIdMayHaveAPrefixAndCapitals) {
+  for (const std::string& id : {kNode, "0x" + kNode, "0X" + std::string(128, 'A')}) {
+    const auto changes = read_changes(std::vector<std::string>{"remove-node", id, "and", "node", id, "1"});
+    ASSERT_TRUE(changes) << changes.error().text;
+    EXPECT_EQ(changes->at(0).name, kNode);
+    EXPECT_EQ(changes->at(1).name, kNode);
+  }
+}
+
 TEST(ProposalChanges, SayWhatTheyTake) {
   EXPECT_NE(refusal({"setting", "tx_count_limit"}).find("setting expects KEY VALUE"), std::string::npos);
   EXPECT_NE(refusal({"setting", "a", "1", "and"}).find("unknown change"), std::string::npos);
