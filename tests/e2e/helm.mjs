@@ -13,7 +13,7 @@ import { Machine } from './harness/machines.mjs';
 import { enterNamespaces } from './harness/namespaces.mjs';
 import { scenario, skipScript } from './harness/runner.mjs';
 import { selectStages } from './harness/stages.mjs';
-import { installMonitoring, rejectBadValues } from './helm/chart.mjs';
+import { installMonitoring, protectQuorums, rejectBadValues } from './helm/chart.mjs';
 import { Cluster, missingTools } from './helm/cluster.mjs';
 import { runComposeTrial } from './helm/compose.mjs';
 import { runConsortium } from './helm/consortium.mjs';
@@ -67,17 +67,20 @@ await step('the control plane starts', async () => {
 });
 if (stages.includes('chart')) {
   await step('the chart rejects bad values', () => rejectBadValues(cluster));
+  await step('the budget protects every quorum', () => protectQuorums(cluster));
   await step('a packaged chart installs the dashboard and the alerts', () => installMonitoring(release('monitoring')));
 }
 if (stages.includes('organisation')) {
   const story = new OneOrganisation(release('bank'));
   await step('four approved pods return a receipt', () => story.install());
   await step('private keys stay where they were generated', () => story.keepKeysOnVolumes());
+  await step('the nodes are encrypted, and have backups with their keys', () => story.checkProtection());
   await step('the budget allows one eviction', () => story.limitEvictions());
   await step('an upgrade and its rollback keep the quorum', () => story.upgradeAndRollBack());
   await step('a bad setting stops at one pod and is rolled back', () => story.rollBackBadSetting());
   await step('certificates are renewed and a client is revoked', () => story.renewAndRevoke());
   await step('a fifth node is admitted without a restart', () => story.addNode());
+  await step('a lost volume is restored from its backup', () => story.restoreLostVolume());
   await step('the volumes outlive the release', () => story.reinstall());
 }
 if (stages.includes('consortium'))

@@ -52,6 +52,19 @@ storage:
   size: 50Gi
   className: ""  # Defaults to the cluster's default class.
 
+# Each node writes verified backups to a second volume. Choose a class that does not share the first volume's disks. The
+# volume needs room for `keep` + 1 copies of the node. Set `every` and `keep` in `config.backup`.
+backups:
+  enabled: true
+  size: 200Gi
+  className: ""  # Defaults to the cluster's default class.
+
+# Encrypts each node's data, keys and backups with the key `password` of a Secret that you create. Keep a copy of the
+# password outside the cluster. Disabling this decrypts nothing, so an encrypted node then cannot start.
+encryption:
+  enabled: true
+  secret: ""  # Defaults to RELEASE-encryption.
+
 # Without a memory limit, a node sizes its caches by the memory of the machine.
 resources:
   requests: {cpu: 500m, memory: 1Gi}
@@ -67,10 +80,15 @@ podAnnotations: {}
 extraVolumes: []
 extraVolumeMounts: []
 
-# Limits evictions. It counts only the nodes of this release, and not those of other members.
+# Allows one eviction at a time if the groups keep their quorum without a sealer, and otherwise none. It sees only the
+# pods of this release, and assumes that all sealers have the same weight.
 disruptionBudget:
   enabled: true
-  maxUnavailable: 1
+  consensus: pbft  # pbft, rpbft or raft. Choose raft only if all groups use it.
+  # The number of sealers in the smallest group, with those of other members. With rpbft, count only the working
+  # sealers. Defaults to `nodes`, so set it if some of your nodes are observers.
+  sealers: null
+  maxUnavailable: null  # The chart rejects a number that would cost the quorum.
 
 # Each list contains NetworkPolicy peers that may connect.
 networkPolicy:

@@ -16,6 +16,9 @@
 #include "codec/json_writer.hpp"
 #include "crypto/x509/x509.hpp"
 #include "keys/pem_file.hpp"
+#include "node/config/paths.hpp"
+#include "node/stores/encrypted_node.hpp"
+#include "os/directories.hpp"
 
 namespace hanse::admin {
 namespace {
@@ -73,6 +76,18 @@ Result<NodeRequest> draft_from_options(const EnrolRequest& request, TimeMs now_m
   return draft;
 }
 
+// A directory that already has a key is left to `hanse encryption on`.
+Result<void> encrypt_if_new(const EnrolRequest& request) {
+  const node::NodeConfig config{.folder = request.folder};
+  if (!request.encryption || node::is_encrypted(config) || node::path_exists(request.folder + "/groups")) return {};
+  encryption::EncryptionPlan plan = *request.encryption;
+  const bool has_sm = std::ranges::count(request.groups, Suite::sm, &GroupPlan::suite) > 0;
+  if (!plan.cipher) plan.cipher = has_sm ? encryption::Cipher::sm4 : encryption::Cipher::aes;
+  TRY(encryption::check_service(plan.service));
+  TRY(make_directories(request.folder));
+  return node::write_first_key(config, plan);
+}
+
 }  // namespace
 
 std::string to_text(const EnrolmentBundle& bundle) {
@@ -108,6 +123,7 @@ Result<EnrolmentBundle> create_bundle(const EnrolRequest& request, TimeMs now_ms
   const auto draft = TRY(draft_from_options(request, now_ms));
   EnrolmentBundle bundle;
   bundle.web3_hosts = TRY(complete_web3_hosts(request.web3_hosts, "localhost"));
+  TRY(encrypt_if_new(request));
   bundle.enrolment = TRY(enrol_node(request.folder, draft));
   const Suite suite = x509::suite_of(draft.authority);
   bundle.tls_request = TRY(request_certificate(request.folder + "/conf/tls.key", request.name, suite));

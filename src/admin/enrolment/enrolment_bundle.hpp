@@ -4,11 +4,13 @@
 // bundles of several nodes can be collected from their logs.
 #pragma once
 
+#include <optional>
 #include <string>
 #include <string_view>
 #include <vector>
 
 #include "admin/layout/chain_files.hpp"
+#include "keys/encryption/key_service.hpp"
 
 namespace hanse::admin {
 
@@ -32,6 +34,7 @@ struct EnrolRequest {
   std::string chain_id;
   std::vector<GroupPlan> groups;
   std::vector<std::string> web3_hosts;
+  std::optional<encryption::EncryptionPlan> encryption = {};  // It applies only to a new directory.
 };
 
 // Runs on the node's machine. It creates the keys that `folder` lacks, and never replaces a key. Errors: bad_config,

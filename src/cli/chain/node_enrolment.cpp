@@ -10,6 +10,7 @@
 #include "cli/chain/chain_options.hpp"
 #include "cli/parser/risks.hpp"
 #include "cli/pki/report_output.hpp"
+#include "cli/storage/encryption_command.hpp"
 #include "codec/json_writer.hpp"
 
 namespace hanse::cli {
@@ -89,6 +90,7 @@ void add_enrol(Commands& commands, Command& node) {
   app.add_option("--sm-governor", request.sm_governor, "the organisation's governor account for SM groups");
   app.add_option("--web3-host", request.web3_hosts, "host name or IP address that Web3 clients use; repeatable")
       ->allow_extra_args(false);
+  add_encryption_options(app, false, request.encryption);
   add_group_options(app, options->groups, options->plan);
   app.get_option("--group")->description("group that the node belongs to, as ID, ID:standard or ID:sm; repeatable");
   app.get_option("--sm")->description("use SM2 and SM3 unless a group specifies its own suite");

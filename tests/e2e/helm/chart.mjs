@@ -40,6 +40,32 @@ export async function rejectBadValues(cluster) {
 }
 
 /**
+ * Renders the budget for each consensus and many sizes, and compares it with the quorum that the consensus needs.
+ * @param {import('./cluster.mjs').Cluster} cluster
+ */
+export async function protectQuorums(cluster) {
+  const budgetOf = async (nodes, disruptionBudget) => {
+    const args = ['template', 'hanse', kChart, '-s', 'templates/disruption-budget.yaml', '-f', '-'];
+    const text = await cluster.run('helm', args, JSON.stringify({ existingVolumes: true, nodes, disruptionBudget }));
+    return Number(/maxUnavailable: (\d+)\n/.exec(text)?.[1]);
+  };
+  assert.equal(await budgetOf(3, {}), 0);
+  assert.equal(await budgetOf(0, {}), 0);
+  for (const consensus of ['pbft', 'rpbft', 'raft'])
+    for (const sealers of [1, 2, 3, 4, 5, 6, 7, 10, 63, 64]) {
+      // Raft needs a majority, and PBFT more than two thirds.
+      const survives = stopped => (sealers - stopped) * (consensus === 'raft' ? 2 : 3) > sealers * (consensus === 'raft' ? 1 : 2);
+      const expected = survives(1) ? 1 : 0, name = `${sealers} ${consensus} sealers`;
+      assert.equal(await budgetOf(sealers, { consensus }), expected, name);
+      for (const nodes of [1, 8]) assert.equal(await budgetOf(nodes, { consensus, sealers }), expected, `${nodes} nodes and ${name}`);
+      let most = 0;
+      while (survives(most + 1)) most++;
+      assert.equal(await budgetOf(sealers, { consensus, maxUnavailable: most }), most, name);
+      await assert.rejects(budgetOf(sealers, { consensus, maxUnavailable: most + 1 }), /lose their quorum/, name);
+    }
+}
+
+/**
  * Installs a packaged chart with its monitoring objects. The two custom resources are declared without their schemas.
  * @param {import('./release.mjs').Release} release
  */

@@ -64,13 +64,16 @@ export class Kubelet {
     return this.cluster.api('POST', '/api/v1/nodes', { metadata: { name, labels }, status });
   }
 
-  /** @param {number} count */
+  /**
+   * Adds a data volume and a backup volume for each of `count` nodes.
+   * @param {number} count
+   */
   async addVolumes(count) {
-    for (let i = 0; i < count; i++) {
+    for (let i = 0; i < 2 * count; i++) {
       const name = `volume${this.#volumeCount++}`;
       const path = join(this.directory, name);
       mkdirSync(path);
-      const spec = { capacity: { storage: '50Gi' }, accessModes: ['ReadWriteOnce'], hostPath: { path } };
+      const spec = { capacity: { storage: i < count ? '50Gi' : '200Gi' }, accessModes: ['ReadWriteOnce'], hostPath: { path } };
       await this.cluster.api('POST', '/api/v1/persistentvolumes', { metadata: { name }, spec });
     }
   }

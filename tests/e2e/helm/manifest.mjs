@@ -5,8 +5,8 @@ import assert from 'node:assert/strict';
 import { execFileSync } from 'node:child_process';
 import { copyFileSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { root, rpc } from '../harness/chain.mjs';
-import { command } from './release.mjs';
+import { root, rpc, until } from '../harness/chain.mjs';
+import { command, kWaitMs } from './release.mjs';
 import { transact } from './web3.mjs';
 
 const kManifest = join(root, 'tests/e2e/helm/released-manifest.yaml');
@@ -44,13 +44,26 @@ export async function replaceManifest(release, binary) {
   kubelet.readyCountMin = 4;
   await release.kubectl(['delete', '--cascade=orphan', 'statefulset/hanse']);
   await release.kubectl(['delete', 'service/hanse', 'service/hanse-rpc', 'poddisruptionbudget/hanse']);
-  await release.upgrade({ existingVolumes: true });
+  await assert.rejects(release.upgrade({ existingVolumes: true }), /add-the-backup-volumes/);
+  await release.upgrade({ backups: { enabled: false } });
   await release.waitForRollout();
   await release.kubectl(['delete', 'secret/hanse-nodes']);
   assert.equal(kubelet.readyCountMin, 3);
   assert.ok(release.pods.every(pod => pod.containers.has('configure')));
   assert.ok(await web3(3)('eth_getTransactionReceipt', transactionHash));
   await transact(web3(1));
+
+  assert.doesNotMatch(release.read(0, 'conf/tls.key'), /BEGIN (EC )?PRIVATE KEY/);
+
+  // The operator adds the backup volumes.
+  await assert.rejects(release.upgrade({ backups: { enabled: true } }), /add-the-backup-volumes/);
+  await release.kubectl(['delete', '--cascade=orphan', 'statefulset/hanse']);
+  await release.upgrade({});
+  for (const index of [0, 1, 2, 3]) {
+    await release.kubectl(['delete', 'pod', `hanse-${index}`]);
+    await until('the pod is ready with its backup volume', kWaitMs, () => release.pod(index).isReady && release.pod(index).volume('backups'));
+  }
+  await release.waitForRollout();
 
   // The operator then switches to approvals.
   await command('chain', 'invite', directory, `${directory}.invitation`);

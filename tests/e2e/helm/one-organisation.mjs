@@ -2,7 +2,7 @@
 // Copyright the Hanse authors
 // The life of a release with four nodes. Each step continues from the one before it.
 import assert from 'node:assert/strict';
-import { readFileSync, readdirSync } from 'node:fs';
+import { readFileSync, readdirSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { until } from '../harness/chain.mjs';
 import { command, kWaitMs } from './release.mjs';
@@ -53,6 +53,18 @@ export class OneOrganisation {
     const onVolume = readdirSync(release.pod(0).volume('data'), { recursive: true }).map(String);
     const keyFiles = onVolume.filter(path => /\.key$|governor/.test(path));
     assert.deepEqual(keyFiles.sort(), kKeyFiles.map(file => `node/${file}`).sort());
+  }
+
+  async checkProtection() {
+    const { release } = this;
+    for (const [index, pod] of release.pods.entries()) {
+      for (const file of kKeyFiles) assert.doesNotMatch(release.read(index, file), /BEGIN (EC )?PRIVATE KEY/);
+      const newest = () => readdirSync(pod.volume('backups')).find(name => /^hanse-[^.]*$/.test(name));
+      await until('the node has a verified backup', kWaitMs, newest);
+      const files = readdirSync(join(pod.volume('backups'), newest() ?? ''), { recursive: true }).map(String);
+      assert.ok(files.some(file => file.includes('node.key')), files.join('\n'));
+    }
+    assert.deepEqual(await release.proposal('protect'), {}, 'the group has every feature, such as payment IDs');
   }
 
   async limitEvictions() {
@@ -155,6 +167,25 @@ export class OneOrganisation {
     assert.equal((await release.proposal('new', 'node', release.nodeId('hanse-4'), '1')).status, 'passed');
     await transact(release.web3(4, this.key));
     assert.deepEqual(this.kubelet.stopped, []);
+  }
+
+  // Follows docs/operate/kubernetes.md.
+  async restoreLostVolume() {
+    const { release } = this;
+    const old = release.pod(2);
+    const backup = readdirSync(old.volume('backups')).find(name => /^hanse-[^.]*$/.test(name));
+    await release.kubectl(['cordon', '-l', 'kubernetes.io/hostname']);
+    await release.kubectl(['delete', 'pod', 'hanse-2']);
+    await until('the pod has stopped', kWaitMs, () => !this.kubelet.pods.has(old.metadata.uid));
+    rmSync(join(old.volume('data'), 'node'), { recursive: true });
+    await release.kubectl(['uncordon', '-l', 'kubernetes.io/hostname']);
+    await until('the pod waits', kWaitMs, () => release.pod(2).containers.get('configure')?.log.includes('waiting for approval'));
+    await release.pod(2).exec(`cd /var/lib/hanse && hanse restore /var/backups/hanse/${backup} restored && mv node unused && mv restored node`);
+    await until('the pod is ready', kWaitMs, async () => {
+      await transact(release.web3(0, this.key));
+      return release.pod(2).isReady;
+    });
+    await this.checkLedger();
   }
 
   async reinstall() {

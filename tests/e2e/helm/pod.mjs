@@ -71,6 +71,15 @@ export class Pod {
     }
   }
 
+  /**
+   * Runs a shell script with the mounts of the main container, as `kubectl exec` does.
+   * @param {string} script
+   */
+  async exec(script) {
+    const container = this.#start({ ...this.spec.containers[0], name: 'exec', command: ['sh', '-ec', script], args: [] });
+    if (await container.exited !== 0) throw new Error(container.log);
+  }
+
   async stop() {
     this.isStopping = true;
     const graceMs = this.spec.terminationGracePeriodSeconds * 1000;

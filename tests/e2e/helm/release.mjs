@@ -40,6 +40,7 @@ export class Release {
   async createNamespace() {
     const labels = { 'pod-security.kubernetes.io/enforce': 'restricted' };
     await this.cluster.api('POST', '/api/v1/namespaces', { metadata: { name: this.name, labels } });
+    await this.kubectl(['create', 'secret', 'generic', 'hanse-encryption', `--from-literal=password=mock password of ${this.name}`]);
   }
 
   /**

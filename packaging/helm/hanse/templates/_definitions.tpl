@@ -24,6 +24,13 @@ app.kubernetes.io/instance: {{ .Release.Name | quote }}
 {{- if and .Values.p2p.external (ne (len .Values.p2p.external) (int .Values.nodes)) }}
 {{- fail (printf "p2p.external needs one entry for each of the %d nodes" (int .Values.nodes)) }}
 {{- end }}
+{{- if .Values.backups.enabled }}
+{{- $claims := lookup "apps/v1" "StatefulSet" .Release.Namespace .Release.Name | dig "spec" "volumeClaimTemplates" list }}
+{{- $adopted := and .Release.IsInstall (lookup "v1" "Pod" .Release.Namespace (printf "%s-0" .Release.Name)) }}
+{{- if or (eq (len $claims) 1) (and $adopted .Values.existingVolumes) }}
+{{- fail "Kubernetes cannot add the backup volumes to running pods; set backups.enabled=false, then see docs/operate/kubernetes.md#add-the-backup-volumes" }}
+{{- end }}
+{{- end }}
 {{- if not .Values.existingVolumes }}
 {{- if not (contains "BEGIN CERTIFICATE" $organisation.ca) }}
 {{- fail "run `hanse org new DIR --name NAME`, then pass --set-file organisation.ca=DIR/ca/ca.crt" }}
@@ -35,6 +42,24 @@ app.kubernetes.io/instance: {{ .Release.Name | quote }}
 {{- end }}
 {{- end }}
 {{- end }}
+{{- end }}
+
+{{/* How many pods may be evicted at once. The tolerance is that of src/protocol/consensus_kind.hpp. */}}
+{{- define "hanse.evictions" -}}
+{{- $budget := .Values.disruptionBudget }}
+{{- $sealers := $budget.sealers | default .Values.nodes | int }}
+{{- $tolerated := div (max 0 (sub $sealers 1)) (eq $budget.consensus "raft" | ternary 2 3) }}
+{{- if kindIs "invalid" $budget.maxUnavailable }}
+{{- min 1 $tolerated }}
+{{- else if gt (int $budget.maxUnavailable) (int $tolerated) }}
+{{- fail (printf "%d %s sealers lose their quorum if more than %d stop; remove disruptionBudget.maxUnavailable, or correct disruptionBudget.sealers and consensus" $sealers $budget.consensus $tolerated) }}
+{{- else }}
+{{- int $budget.maxUnavailable }}
+{{- end }}
+{{- end }}
+
+{{- define "hanse.encryptionSecret" -}}
+{{ .Values.encryption.secret | default (printf "%s-encryption" .Release.Name) }}
 {{- end }}
 
 {{/* The names by which clients reach the nodes, separated by commas. */}}
@@ -80,6 +105,9 @@ app.kubernetes.io/instance: {{ .Release.Name | quote }}
   {{- end }}
 {{- end }}
 {{- $sections := dict "p2p" $p2p "rpc" $rpc "log" (dict "file" "") }}
+{{- if .Values.backups.enabled }}
+  {{- $_ := set $sections "backup" (dict "directory" "/var/backups/hanse" "keep" 3) }}
+{{- end }}
 {{- range $section, $keys := .Values.config }}
   {{- $merged := get $sections $section | default dict }}
   {{- range $key, $value := $keys }}{{ $_ := set $merged $key $value }}{{ end }}
@@ -113,6 +141,12 @@ volumeMounts:
   - {name: data, mountPath: /var/lib/hanse}
   - {name: settings, mountPath: /etc/hanse/settings, readOnly: true}
   - {name: approval, mountPath: /etc/hanse/approval, readOnly: true}
+  {{- if .Values.backups.enabled }}
+  - {name: backups, mountPath: /var/backups/hanse}
+  {{- end }}
+  {{- if .Values.encryption.enabled }}
+  - {name: encryption, mountPath: /etc/hanse/encryption, readOnly: true}
+  {{- end }}
   {{- with .Values.extraVolumeMounts }}
   {{- toYaml . | nindent 2 }}
   {{- end }}

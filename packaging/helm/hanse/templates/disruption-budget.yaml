@@ -7,7 +7,7 @@ metadata:
   name: {{ .Release.Name }}
   labels: {{- include "hanse.labels" . | nindent 4 }}
 spec:
-  maxUnavailable: {{ .Values.disruptionBudget.maxUnavailable }}
+  maxUnavailable: {{ include "hanse.evictions" . }}
   selector:
     matchLabels: {{- include "hanse.selector" . | nindent 6 }}
 {{- end }}

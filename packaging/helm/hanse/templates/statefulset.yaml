@@ -97,6 +97,9 @@ spec:
             {{- with .Values.organisation.smGovernor }}
             - --sm-governor={{ . }}
             {{- end }}
+            {{- if .Values.encryption.enabled }}
+            - --encrypt-password-file=/etc/hanse/encryption/password
+            {{- end }}
             - --chain={{ .Values.chain }}
             {{- range .Values.groups }}
             - --group={{ . }}
@@ -116,6 +119,12 @@ spec:
             - --settings=/etc/hanse/settings/settings.ini
             - --approval=/etc/hanse/approval
             - --wait
+        {{- if .Values.encryption.enabled }}
+        # Encrypts a node that was created without encryption, and changes nothing otherwise.
+        - name: encrypt
+          {{- include "hanse.container" . | nindent 10 }}
+          args: [encryption, "on", /var/lib/hanse/node, --encrypt-password-file=/etc/hanse/encryption/password]
+        {{- end }}
       containers:
         # There is no liveness probe, because a restart fixes neither a full disk nor a halted group.
         - name: node
@@ -136,19 +145,26 @@ spec:
         # The operator creates this ConfigMap. It is outside the release, so a rollback restores no revoked credential.
         - name: approval
           configMap: {name: {{ $name }}-approval, optional: true}
+        {{- if .Values.encryption.enabled }}
+        - name: encryption
+          secret: {secretName: {{ include "hanse.encryptionSecret" . | quote }}, defaultMode: 0440}
+        {{- end }}
         {{- with .Values.extraVolumes }}
         {{- toYaml . | nindent 8 }}
         {{- end }}
   # Uninstalling the release or lowering `nodes` keeps the claims.
   volumeClaimTemplates:
+    {{- range .Values.backups.enabled | ternary (list "data" "backups") (list "data") }}
+    {{- $volume := eq . "data" | ternary $.Values.storage $.Values.backups }}
     - apiVersion: v1
       kind: PersistentVolumeClaim
       metadata:
-        name: data
+        name: {{ . }}
       spec:
         accessModes: [ReadWriteOnce]
-        {{- with .Values.storage.className }}
+        {{- with $volume.className }}
         storageClassName: {{ . | quote }}
         {{- end }}
         resources:
-          requests: {storage: {{ .Values.storage.size | quote }}}
+          requests: {storage: {{ $volume.size | quote }}}
+    {{- end }}
