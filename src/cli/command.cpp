@@ -8,13 +8,16 @@
 #include <algorithm>
 #include <cerrno>
 #include <cstdio>
+#include <cstdlib>
 #include <cstring>
 #include <ranges>
 #include <utility>
 
 #include "access/rpc/version.hpp"
 #include "base/check.hpp"
+#include "base/incomplete_status.hpp"
 #include "base/text_encoding.hpp"
+#include "cli/deploy/deployed_commands.hpp"
 #include "cli/parser/command_errors.hpp"
 #include "cli/parser/risks.hpp"
 #include "cli/shell/address_options.hpp"
@@ -206,8 +209,12 @@ int Commands::run(int argc, const char* const* argv) {
     report("error", completed.error(), format_of(typed));
     return kUsage;
   }
+  const bool asks_for_help = option_value(typed, "--help") || option_value(typed, "-h");
+  const auto relay = asks_for_help ? nullptr : relay_to_hosts(locate_values(*app_, *completed), *completed);
   const TypedCommand command = locate_values(*app_, *completed);
-  if (!option_value(typed, "--help")) completed = replace_address_names(command, std::move(*completed));
+  const Action on_hosts = action_on_hosts(command, *completed);
+  if (!relay) completed = pass(relay);
+  else if (!asks_for_help) completed = replace_address_names(command, std::move(*completed));
   if (!completed) {
     report("error", completed.error(), format_of(typed));
     return kFailed;
@@ -232,7 +239,10 @@ int Commands::run(int argc, const char* const* argv) {
     return kUsage;
   }
   const Format format = format_ == "json" ? Format::json : Format::text;
-  auto answer = chosen_(format);
+  const bool reports_incomplete = std::getenv(kIncompleteStatusVariable) != nullptr;
+  ::unsetenv(kIncompleteStatusVariable);  // It is not meant for the processes that this command starts.
+  auto answer = on_hosts ? on_hosts(format) : chosen_(format);
+  const bool is_incomplete = answer && answer->verdict && answer->verdict->name() == "incomplete";
   if (answer) answer = apply_verdict(std::move(*answer));
   if (!answer) {
     report("error", answer.error(), format);
@@ -244,7 +254,7 @@ int Commands::run(int argc, const char* const* argv) {
   print(stdout, format == Format::json ? answer->json : add_checksums(command.path, typed, answer->text, is_terminal));
   if (std::ferror(stdout) == 0 || errno == EPIPE) {
     client::confirm_outcomes_shown();
-    return answer->exit_code;
+    return is_incomplete && reports_incomplete ? kIncompleteStatus : answer->exit_code;
   }
   print(stderr,
         fmt::format("error: the command completed, but its output could not be written: {}", std::strerror(errno)));

@@ -4,6 +4,9 @@
 
 #include <gtest/gtest.h>
 
+#include <cstdlib>
+
+#include "base/incomplete_status.hpp"
 #include "cli/shell/address_options.hpp"
 
 namespace hanse::cli {
@@ -51,6 +54,21 @@ TEST(Command, FailsWithOneAndNamesTheCause) {
   const Ran json = run({"thing", "do", "--output", "json"}, bad);
   EXPECT_EQ(json.code, kFailed);
   EXPECT_EQ(json.out, "{\"error\":{\"code\":300,\"text\":\"the \\\"disk\\\" is full\"}}\n");
+}
+
+TEST(Command, TellsItsParentOfAnIncompleteVerdictOnRequest) {
+  Verdict verdict;
+  const auto check = [&](Format) -> Result<Answer> { return Answer{"", "{}", kDone, verdict}; };
+  const auto requested_status = [&] {
+    ::setenv(kIncompleteStatusVariable, "1", 1);
+    return run({"thing", "do"}, check).code;
+  };
+  EXPECT_EQ(requested_status(), kDone);
+  verdict.omit("a node");
+  EXPECT_EQ(requested_status(), kIncompleteStatus);
+  EXPECT_EQ(run({"thing", "do"}, check).code, kFailed);
+  verdict.fail();
+  EXPECT_EQ(requested_status(), kFailed);
 }
 
 TEST(Command, IsUsedWronglyWithTwo) {

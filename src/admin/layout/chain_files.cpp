@@ -88,6 +88,11 @@ Result<std::vector<std::string>> chain_nodes(const std::string& chain_folder) {
   if (failed) return fail(Code::io, "cannot open {}: {}", chain_folder, failed.message());
   if (found.empty() && fs::exists(root / "config.ini", failed))
     return fail(Code::io, "{} is a node directory, but this command needs a chain directory", chain_folder);
+  if (found.empty() && fs::exists(root / "deploy.ini", failed))
+    return fail(Code::io,
+                "{} is a deployment's directory, and this command does not reach its hosts. `hanse deploy apply` "
+                "changes their files and renews their certificates; see docs/operate/deploy.md#run-commands",
+                chain_folder);
   if (found.empty()) return fail(Code::io, "no node found in {}: expected config.ini or node0", chain_folder);
   const auto folders = std::views::values(found);
   return std::vector<std::string>(folders.begin(), folders.end());

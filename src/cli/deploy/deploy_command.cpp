@@ -2,13 +2,14 @@
 // Copyright the Hanse authors
 #include "cli/deploy/deploy_command.hpp"
 
+#include "admin/governance/proposals.hpp"
 #include "admin/pki/clock_check.hpp"
 #include "apps/deploy/agent/agent.hpp"
 #include "apps/deploy/agent/observation.hpp"
 #include "apps/deploy/file/deployment_file.hpp"
+#include "apps/deploy/remote/rpc_relay.hpp"
 #include "apps/deploy/run/init.hpp"
 #include "apps/deploy/run/organisation_directory.hpp"
-#include "apps/deploy/run/vote.hpp"
 #include "cli/deploy/deploy_console.hpp"
 #include "cli/deploy/deploy_output.hpp"
 #include "cli/deploy/diagnosis_commands.hpp"
@@ -125,19 +126,26 @@ void add_deploy_status(Commands& commands, Command& noun) {
 }
 
 void add_deploy_vote(Commands& commands, Command& noun) {
-  struct Options : deploy::VoteRequest {
+  struct Options : ProposalRequest {
     std::string path;
   };
   const auto options = std::make_shared<Options>();
   const auto action = [options](Format) -> Result<Answer> {
     const auto deployment = TRY(deploy::load_deployment(options->path));
-    const auto text = TRY(deploy::vote_on_proposal(deployment, *options));
+    const auto relay = TRY(deploy::RpcRelay::start(deployment, options->group));
+    options->folder = deployment.directory;
+    options->group = relay->group();
+    options->rpc = relay->url();
+    const auto report = TRY(proposal_vote(*options));
+    const NumberedProposal& after = report.numbered;
+    const auto text = fmt::format("proposal {} ({}) is {}: {}{}", after.id, words_of(after.proposal),
+                                  text_of(after.proposal.status), votes_text(after, report.committee), report.warnings);
     JsonWriter json;
     return Answer{text, json.begin_object().key("result").text(text).end_object().take()};
   };
   Command& verb = commands.add(noun, "vote", "vote on an open proposal; the voting key stays on this machine",
                                "hanse deploy vote 3 bank-a", action);
-  verb.add_option("NUMBER", options->proposal, "proposal number, as shown by `hanse deploy status`")->required();
+  verb.add_option("NUMBER", options->id, "proposal number, as shown by `hanse deploy status`")->required();
   add_deployment_argument(verb, options->path);
   verb.add_option("--group", options->group, "group ID (default: the first group)");
   verb.add_flag("--against", options->disagrees, "vote against the proposal");

@@ -22,6 +22,7 @@
 #include "apps/deploy/check/port_probes.hpp"
 #include "apps/deploy/file/section.hpp"
 #include "apps/deploy/logs/host_logs.hpp"
+#include "apps/deploy/remote/host_command.hpp"
 #include "base/hex.hpp"
 #include "base/utc_time.hpp"
 #include "os/file_lock.hpp"
@@ -43,8 +44,8 @@ class Agent {
     const auto response =
         dispatch<ObserveRequest, LockRequest, RevisionRequest, EnrolRequest, CertifyRequest, InstallRequest,
                  UninstallRequest, JoinRequest, CallRequest, ClockRequest, InspectRequest, ListenRequest, ProbeRequest,
-                 LogRequest, AddGroupRequest, RecipientRequest, SealKeyRequest, StoreKeyRequest>(line.substr(0, space),
-                                                                                                 line.substr(space));
+                 LogRequest, AddGroupRequest, RecipientRequest, SealKeyRequest, StoreKeyRequest, CommandRequest>(
+            line.substr(0, space), line.substr(space));
     return response_line(response);
   }
 
@@ -193,6 +194,7 @@ class Agent {
   Result<HostFacts> handle(const InspectRequest& request) { return inspect_host(layout_, request); }
   Result<PortStates> handle(const ListenRequest& request) { return listeners_.replace(layout_, request); }
   Result<ProbeResults> handle(const ProbeRequest& request) { return probe_ports(request); }
+  Result<CommandOutput> handle(const CommandRequest& request) { return run_host_command(layout_, request); }
   Result<HostLogs> handle(const LogRequest& request) { return search_host_logs(layout_, request); }
 
   HostLayout layout_;

@@ -5,11 +5,14 @@
 #include <fcntl.h>
 #include <fmt/ranges.h>
 #include <grp.h>
+#include <poll.h>
 #include <pwd.h>
 #include <sys/fsuid.h>
 #include <sys/stat.h>
 #include <unistd.h>
 
+#include <array>
+#include <csignal>
 #include <filesystem>
 
 #include "apps/deploy/agent/line_stream.hpp"
@@ -50,16 +53,25 @@ bool set_groups_of(const struct stat& owner) {
   ::_exit(LineStream(-1, STDOUT_FILENO).write(line + "\n", std::chrono::seconds(10)) ? 0 : 1);
 }
 
+// Waits for the child's response. Returns false if the connection, which is standard input, ends first.
+bool responds_before_disconnect(int response, unsigned timeout_s) {
+  std::array<pollfd, 2> polled{{{response, POLLIN, 0}, {STDIN_FILENO, POLLRDHUP, 0}}};
+  while (::poll(polled.data(), polled.size(), static_cast<int>(timeout_s) * 1000) < 0 && errno == EINTR) continue;
+  return polled[0].revents != 0;
+}
+
 }  // namespace
 
 Result<std::string> run_as_owner(const std::string& directory, unsigned timeout_s,
-                                 const std::function<Result<std::string>()>& work) {
+                                 const std::function<Result<std::string>()>& work, OnDisconnect on_disconnect) {
   int ends[2];
   if (::pipe2(ends, O_CLOEXEC) != 0)
     return fail(Code::io, "cannot create a pipe: {}", std::generic_category().message(errno));
   const pid_t child = ::fork();
   if (child == 0) run_owner_child(directory, ends[1], work);
   ::close(ends[1]);
+  if (child > 0 && on_disconnect == OnDisconnect::kill && !responds_before_disconnect(ends[0], timeout_s))
+    signal_process_tree(child, SIGKILL);
   LineStream stream(ends[0], -1);
   const auto line = stream.read_line(std::chrono::seconds(timeout_s));
   ::close(ends[0]);

@@ -13,6 +13,7 @@
 
 #include <sys/types.h>
 
+#include <cstdint>
 #include <functional>
 #include <string>
 #include <vector>
@@ -62,10 +63,14 @@ class AsOwnerOf {
   bool is_switched_ = false;
 };
 
+// What happens to a child and its descendants if the operator's connection ends first.
+enum class OnDisconnect : std::uint8_t { finish, kill };
+
 // Runs `work` in a child process that has only the rights of the directory's owner, and returns its result. Use it for
 // anything that loads a key, because a key file can name a library to load. The child is killed after `timeout_s`.
 Result<std::string> run_as_owner(const std::string& directory, unsigned timeout_s,
-                                 const std::function<Result<std::string>()>& work);
+                                 const std::function<Result<std::string>()>& work,
+                                 OnDisconnect on_disconnect = OnDisconnect::finish);
 
 // Does the same for work that returns no text.
 Result<void> change_as_owner(const std::string& directory, unsigned timeout_s,

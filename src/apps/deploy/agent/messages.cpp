@@ -16,7 +16,7 @@ namespace hanse::deploy {
 
 DEPLOY_FIELDS(EncryptionSpec, service, cipher)
 DEPLOY_MESSAGE(Done, note)
-DEPLOY_MESSAGE(Failure, code, text)
+DEPLOY_MESSAGE(Failure, code, text, rpc_code)
 DEPLOY_MESSAGE(Text, text)
 DEPLOY_MESSAGE(ReleaseInfo, version, protocol, store_formats, is_damaged)
 DEPLOY_MESSAGE(Record, organisation, kind, release, previous_release, digests, unit_digest, monitoring, ready_paths,
@@ -50,7 +50,8 @@ DEPLOY_MESSAGE(PendingChange, target, files, absent_files, unit, was_running, re
                takes_over, was_enabled, ran_outside_unit)
 
 std::string response_line(const Result<std::string>& json) {
-  return json ? "ok " + *json : "error " + encode(Failure{std::to_underlying(json.error().code), json.error().text});
+  if (json) return "ok " + *json;
+  return "error " + encode(Failure{std::to_underlying(json.error().code), json.error().text, json.error().rpc_code});
 }
 
 std::optional<Result<std::string>> parse_response(std::string_view line) {
@@ -58,7 +59,8 @@ std::optional<Result<std::string>> parse_response(std::string_view line) {
   if (!line.starts_with("error ")) return std::nullopt;
   const auto failure = decode<Failure>(line.substr(6));
   if (!failure) return std::nullopt;
-  return Result<std::string>(fail(static_cast<Code>(failure->code), "{}", failure->text));
+  const Error error{.code = static_cast<Code>(failure->code), .text = failure->text, .rpc_code = failure->rpc_code};
+  return Result<std::string>(std::unexpected(error));
 }
 
 std::string content_digest(std::string_view content) { return to_hex(sha256(as_bytes(content))); }

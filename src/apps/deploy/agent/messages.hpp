@@ -46,6 +46,7 @@ struct Done {
 struct Failure {
   int code = 0;
   std::string text;
+  std::int32_t rpc_code = 0;
 };
 
 struct ReleaseInfo {

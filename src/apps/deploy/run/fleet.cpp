@@ -52,7 +52,7 @@ Result<void> Fleet::connect() {
     const Host& host = deployment_.hosts[index];
     Link& link = links_.at(host.name);
     if (link.connection || link.error) return;
-    auto opened = Connection::open(deployment_, host);
+    auto opened = Connection::open(deployment_, host, &link.installation);
     if (opened) link.connection = std::move(*opened);
     else link.error = opened.error();
   });
@@ -60,6 +60,13 @@ Result<void> Fleet::connect() {
     if (link.error && link.error->code != Code::unreachable &&
         (access_ == Access::read || link.error->code != Code::refused))
       return fail(*link.error, "{}: {}", name, link.error->text);
+  std::map<std::string, std::string> names;  // by installation
+  for (const auto& [name, link] : links_)
+    if (const auto [first, is_new] = names.emplace(link.installation, name); !is_new && !link.installation.empty())
+      return fail(Code::bad_config,
+                  "{} and {} are two names for one machine; correct their `ssh`, or keep one [host] section for the "
+                  "processes of both",
+                  first->second, name);
   // Locking in the order of the names keeps two commands from each holding some of the hosts.
   for (auto& [name, link] : links_) {
     if (access_ == Access::read || !link.connection || link.is_locked) continue;

@@ -24,8 +24,8 @@ class Fleet {
   Fleet(const Deployment& deployment, Access access);
 
   // Connects to the hosts that have no connection yet. A host that cannot be reached or locked is not tried again.
-  // Errors: in_use (a host is locked), not_found (there is no ssh), refused (a host key is unknown or has changed; with
-  // `write`, the host's observation says so instead).
+  // Errors: in_use (a host is locked), not_found (there is no ssh), bad_config (two hosts are one), refused (a host key
+  // is unknown or has changed; with `write`, the host's observation says so instead).
   Result<void> connect();
   // Connects and observes all hosts. Errors: those of connect().
   Result<Observations> observe(bool verifies_releases = false);
@@ -42,6 +42,7 @@ class Fleet {
   struct Link {
     std::unique_ptr<Connection> connection;
     std::optional<Error> error;
+    std::string installation;  // see Connection::open()
     bool is_locked = false;
     std::optional<std::int64_t> clock_ahead_ms;
     std::string revision;  // that which it has reported or been sent

@@ -4,7 +4,6 @@
 
 #include <nlohmann/json.hpp>
 
-#include "client/requests/rpc_transport.hpp"
 #include "protocol/chain_name.hpp"
 
 namespace hanse::deploy {
@@ -26,11 +25,12 @@ Result<std::string> call_on(const Fleet& fleet, const Process& node, std::string
 }
 
 Result<std::string> confirmed_read(const Fleet& fleet, const Process& node, const Process& witness,
-                                   const std::string& params) {
+                                   std::string_view method, const std::string& params) {
+  // Only the response to `call` has other members than the output, such as a block number.
+  const auto output_of = [&](const std::string& json) { return method == "call" ? member_text(json, "output") : json; };
   for (int i = 0; i < kComparisonsMax; ++i) {
-    auto result = TRY(call_on(fleet, node, "call", params));
-    if (member_text(result, "output") == member_text(TRY(call_on(fleet, witness, "call", params)), "output"))
-      return result;
+    auto result = TRY(call_on(fleet, node, method, params));
+    if (output_of(result) == output_of(TRY(call_on(fleet, witness, method, params)))) return result;
     std::this_thread::sleep_for(kComparisonInterval);
   }
   return fail(Code::corrupt, "{} and {} report different proposals or governors; check both hosts before you vote",
@@ -39,17 +39,23 @@ Result<std::string> confirmed_read(const Fleet& fleet, const Process& node, cons
 
 }  // namespace
 
-Result<std::unique_ptr<client::GroupClient>> connect_through_agents(const Fleet& fleet, const Deployment& deployment,
-                                                                    const std::string& group, const Process& node,
-                                                                    const Process* witness) {
+client::RpcTransport transport_through_agents(const Fleet& fleet, const Deployment& deployment, const Process& node,
+                                              const Process* witness) {
   const auto call = [&, witness](std::string_view method, const std::string& params) -> Result<std::string> {
-    if (method == "call" && witness != nullptr) return confirmed_read(fleet, node, *witness, params);
+    if ((method == "call" || method == "callAtBlock") && witness != nullptr)
+      return confirmed_read(fleet, node, *witness, method, params);
     auto result = TRY(call_on(fleet, node, method, params));
     if (method == "getGroupInfo" && chain_name_of(member_text(result, "chainID")) != deployment.chain.chain_id)
       return fail(Code::wrong_chain_id, "{} does not run the chain {}", node.name, deployment.chain.chain_id);
     return result;
   };
-  return client::connect_native_over({node.name, call}, group);
+  return {node.name, call};
+}
+
+Result<std::unique_ptr<client::GroupClient>> connect_through_agents(const Fleet& fleet, const Deployment& deployment,
+                                                                    const std::string& group, const Process& node,
+                                                                    const Process* witness) {
+  return client::connect_native_over(transport_through_agents(fleet, deployment, node, witness), group);
 }
 
 }  // namespace hanse::deploy

@@ -12,11 +12,15 @@ constexpr auto kLoginTimeout = std::chrono::seconds(60);
 constexpr auto kUnpackTimeout = std::chrono::seconds(600);
 constexpr auto kHeartbeatInterval = std::chrono::seconds(2);
 
-constexpr std::string_view kStartAgent = R"(
+// Cloned machines share a machine ID, and containers share a boot ID, but not their root directory.
+constexpr std::string_view kInstallationMarker = "hanse-deploy on ";
+constexpr std::string_view kStartAgent = R"sh(
+installation=$(cat /proc/sys/kernel/random/boot_id && stat -c %d:%i / && echo "$install") 2>/dev/null || installation=
+echo && echo "hanse-deploy on" "$(echo $installation)"
 if [ -x "$install/$link/bin/hanse" ]; then
   exec $sudo "$install/$link/bin/hanse" deploy agent --install-directory "$install" --data-directory "$data" $user
 fi
-$sudo true && echo && echo "hanse-deploy bare")";
+$sudo true && echo && echo "hanse-deploy bare")sh";
 
 // The inner script must not contain single quotes.
 constexpr std::string_view kUnpackRelease = R"sh(
@@ -76,8 +80,12 @@ Result<void> send_archive(SshSession& session, const std::string& path) {
 
 }  // namespace
 
-Result<std::unique_ptr<Connection>> Connection::open(const Deployment& deployment, const Host& host) {
+Result<std::unique_ptr<Connection>> Connection::open(const Deployment& deployment, const Host& host,
+                                                     std::string* installation) {
   auto session = TRY(SshSession::start({host.ssh, deployment.ssh_config}, script_variables(host).append(kStartAgent)));
+  const std::string first = TRY(session->read_marker(kLoginTimeout));
+  if (installation != nullptr && first.starts_with(kInstallationMarker))
+    *installation = first.substr(kInstallationMarker.size());
   if (TRY(session->read_marker(kLoginTimeout)) != kGreeting) return std::unique_ptr<Connection>();
   return std::unique_ptr<Connection>(new Connection(std::move(session)));
 }

@@ -17,7 +17,10 @@ namespace hanse::deploy {
 class Connection {
  public:
   // Returns null if the host has no agent yet. Errors: unreachable, and refused for an unknown or changed host key.
-  static Result<std::unique_ptr<Connection>> open(const Deployment& deployment, const Host& host);
+  // `installation` receives a text that is equal for two hosts only if they have one install directory on one machine.
+  // It is empty if the host cannot tell.
+  static Result<std::unique_ptr<Connection>> open(const Deployment& deployment, const Host& host,
+                                                  std::string* installation = nullptr);
 
   template <class Request>
   Result<typename Request::Response> call(const Request& request,

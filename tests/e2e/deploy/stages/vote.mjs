@@ -20,8 +20,7 @@ async function found(first, second) {
 
 // Runs `hanse proposal VERB` with the operator's governor key, and returns its JSON output.
 async function proposalCommand(operator, verb, ...args) {
-  const url = await operator.hosts[0].url(20200);
-  const { status, stdout, stderr } = await start([hanse, 'proposal', verb, operator.directory, ...args, '--rpc', url, '-o', 'json']).done;
+  const { status, stdout, stderr } = await start([hanse, 'proposal', verb, operator.directory, ...args, '-o', 'json']).done;
   assert.equal(status, 0, stderr + stdout);
   return JSON.parse(stdout);
 }
@@ -34,6 +33,6 @@ export default function () {
     await found(proposer, voter);
     const id = String((await proposalCommand(proposer, 'new', 'setting', 'tx_gas_price', '0x1')).id);
     assert.match(await voter.text(0, 'vote', id), /is passed/);
-    assert.match(await voter.text(1, 'vote', id), /no longer open/);
+    assert.match(await voter.text(1, 'vote', id), /proposal \d+ is passed/);
   }));
 }
