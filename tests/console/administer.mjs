@@ -21,6 +21,7 @@ async function waitForJob(url, started) {
 async function runTask(url, name, given = {}, state = 'succeeded') {
   const job = await waitForJob(url, await api(url, 'start-task', { name, confirm: true, ...given }));
   assert.equal(job.state, state, `${name}: ${job.error}\n${job.output}`);
+  assert.equal(job.verdict, state === 'succeeded' ? 'passed' : 'failed');
   return job;
 }
 
@@ -127,6 +128,8 @@ async function checkGuards(chain) {
 
   // A proposal cannot be committed while the second sealer is stopped.
   chain.run('chain', 'stop', chain.node(1));
+  await until('a job is incomplete', 60_000, async () =>
+    (await waitForJob(url, await api(url, 'start-task', { name: 'chain-status' }))).verdict === 'incomplete');
   const proposal = { name: 'proposal-new', values: { change: 'setting', arguments: ['tx_count_limit', 2000], force: true }, confirm: true };
   const started = await api(url, 'start-task', proposal);
   assert.match(await rejection(proposal), /still running/);

@@ -47,7 +47,7 @@ const saveOutput = ({ task, arguments: words, output }: Job): void =>
     <ErrorNote :error="poll.error" />
     <template v-if="job">
       <p class="row" role="status">
-        <strong>{{ titleOf(job.task) }}</strong> <JobState :state="job.state" />{{ ' '
+        <strong>{{ titleOf(job.task) }}</strong> <JobState :verdict="job.verdict" />{{ ' '
         }}<span class="faint">{{ visible(job.error) }}</span>
       </p>
       <pre v-if="job.output" tabindex="0" data-shows="output">{{ visible(job.output, false) }}</pre>

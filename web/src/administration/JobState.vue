@@ -5,13 +5,12 @@ import { colourOf } from '../api/verdict';
 import { t } from '../text/language';
 import type { JobSummary } from './tasks';
 
-defineProps<{ state: JobSummary['state'] }>();
+defineProps<{ verdict: JobSummary['verdict'] }>();
 </script>
 
 <template>
-  <span v-if="state === 'running'" class="tag warning">{{ t('Running', '执行中') }}</span>
-  <!-- A command exits with 0 only if its verdict is "passed". Its output says what an incomplete check left out. -->
-  <span v-else class="tag" :class="colourOf({ verdict: state === 'succeeded' ? 'passed' : 'failed' })">{{
-    state === 'succeeded' ? t('Finished', '已完成') : t('Failed', '失败')
+  <span v-if="!verdict" class="tag warning">{{ t('Running', '执行中') }}</span>
+  <span v-else class="tag" :class="colourOf({ verdict })">{{
+    { passed: t('Finished', '已完成'), failed: t('Failed', '失败'), incomplete: t('Incomplete', '未完成') }[verdict]
   }}</span>
 </template>

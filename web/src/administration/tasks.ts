@@ -4,6 +4,7 @@
 import { call } from '../api/client';
 import { link, may } from '../api/node';
 import { useQuery, type Query } from '../api/query';
+import type { Verdict } from '../api/types';
 
 export interface Parameter {
   name: string;
@@ -24,6 +25,7 @@ export interface JobSummary {
   user: string;
   started_ms: number;
   state: 'running' | 'succeeded' | 'failed';
+  verdict: Verdict['verdict'] | null;
 }
 export interface Job extends JobSummary {
   arguments: string[];

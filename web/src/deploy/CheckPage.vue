@@ -3,8 +3,10 @@
 <script setup lang="ts">
 import { computed } from 'vue';
 import { useAction } from '../api/query';
+import type { Verdict } from '../api/types';
 import ErrorNote from '../components/ErrorNote.vue';
 import SameAs from '../components/SameAs.vue';
+import VerdictNote from '../components/VerdictNote.vue';
 import { time, visible } from '../text/format';
 import { t } from '../text/language';
 import { NButton } from '../ui';
@@ -14,12 +16,14 @@ import { call } from './session';
 import StateTag from './StateTag.vue';
 import type { CheckReport } from './types';
 
-const checking = useAction<CheckReport & { at: number }>([() => view.value?.revision, () => run.value?.id]);
+type Checked = CheckReport & Verdict & { at: number };
+
+const checking = useAction<Checked>([() => view.value?.revision, () => run.value?.id]);
 const report = computed(() => checking.value);
-const check = async (): Promise<CheckReport & { at: number }> => ({
-  ...(await call<CheckReport>('check')),
-  at: Date.now(),
-});
+async function check(): Promise<Checked> {
+  const { report: found, ...verdict } = await call<Verdict & { report: CheckReport }>('check');
+  return { ...found, ...verdict, at: Date.now() };
+}
 
 // Findings without a host concern the whole deployment.
 const subjects = computed(() =>
@@ -50,13 +54,11 @@ const subjects = computed(() =>
     </section>
     <section v-if="report" class="panel" :data-check="report.ok">
       <div class="row spread">
-        <h2>
-          {{
-            report.ok ? t('No errors found', '未发现错误') : t('Fix the errors before you apply', '请在应用前修复错误')
-          }}
-        </h2>
+        <h2 v-if="report.verdict === 'failed'">{{ t('Fix the errors before you apply', '请在应用前修复错误') }}</h2>
+        <h2 v-else>{{ t('No errors found', '未发现错误') }}</h2>
         <span class="faint">{{ time(report.at) }}</span>
       </div>
+      <VerdictNote v-if="report.unchecked.length" :of="report" />
       <div v-for="one in subjects" :key="one.name" class="item stack">
         <div class="row">
           <h3>{{ one.name || t('Whole deployment', '整体部署') }}</h3>

@@ -6,6 +6,7 @@ import { useQuery } from '../api/query';
 import DataTable from '../components/DataTable.vue';
 import ErrorNote from '../components/ErrorNote.vue';
 import SameAs from '../components/SameAs.vue';
+import VerdictNote from '../components/VerdictNote.vue';
 import { count, time, visible } from '../text/format';
 import { t } from '../text/language';
 import { NButton } from '../ui';
@@ -19,10 +20,19 @@ import type { Observed, Process } from './types';
 import { term } from './words';
 
 const comparisons = ref(0);
-const query = useQuery(
-  async () => ({ ...(await call<Observed>('status', { verify: true })).status, at: Date.now() }),
-  [comparisons, () => view.value?.revision, () => run.value?.running],
-);
+const query = useQuery(async () => {
+  const { status, verdict } = await call<Observed>('status', { verify: true });
+  return { ...status, verdict, at: Date.now() };
+}, [comparisons, () => view.value?.revision, () => run.value?.running]);
+const headlineOf = (verdict: Observed['verdict']): string =>
+  ({
+    passed: t('The hosts match the file, and every process is ready.', '主机与部署文件一致，所有进程均已就绪。'),
+    failed: t(
+      'The hosts differ from the file, or a process has a problem.',
+      '主机与部署文件不一致，或有进程存在问题。',
+    ),
+    incomplete: t('Incomplete. Not everything could be checked.', '未完成。部分内容无法检查。'),
+  })[verdict];
 const blocksOf = (process: Process): string =>
   process.groups
     .filter(group => !group.error)
@@ -39,9 +49,7 @@ const blocksOf = (process: Process): string =>
       </div>
       <ErrorNote :error="query.error" />
       <template v-if="query.value">
-        <p v-if="query.value.clean" class="note good">
-          {{ t('The hosts match the file, and every process is ready.', '主机与部署文件一致，所有进程均已就绪。') }}
-        </p>
+        <VerdictNote :of="{ verdict: query.value.verdict }">{{ headlineOf(query.value.verdict) }}</VerdictNote>
         <PlanFindings :plan="query.value.plan" />
       </template>
       <SameAs command="hanse deploy status" />

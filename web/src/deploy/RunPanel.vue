@@ -3,6 +3,7 @@
 <script setup lang="ts">
 import { computed } from 'vue';
 import ErrorNote from '../components/ErrorNote.vue';
+import VerdictNote from '../components/VerdictNote.vue';
 import { count, time, visible } from '../text/format';
 import { t } from '../text/language';
 import PlanFindings from './PlanFindings.vue';
@@ -60,6 +61,14 @@ const remaining = computed(() =>
         t('Plan and apply again once the other organisations have acted.', '其他机构完成操作后，请重新生成计划并应用。')
       }}
     </p>
+    <VerdictNote v-else-if="run.verdict === 'incomplete'" :of="{ verdict: run.verdict }">
+      {{
+        t(
+          'Incomplete. Plan and apply again once all hosts can be reached.',
+          '未完成。所有主机均可连接后，请重新生成计划并应用。',
+        )
+      }}
+    </VerdictNote>
     <p v-else class="note error" role="alert">
       {{
         t(

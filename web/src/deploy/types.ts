@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
 // The responses of src/apps/deploy/page/page_api.cpp.
+import type { Verdict } from '../api/types';
+
 export interface FileProblem {
   text: string;
   line: number;
@@ -51,7 +53,7 @@ export interface Progress extends StepName {
   remark: string;
   duration_ms: number;
 }
-export interface Run {
+export interface Run extends Partial<Verdict> {
   id: number;
   running: boolean;
   goal: Goal;
@@ -105,7 +107,7 @@ export interface Link {
   p2p: boolean;
   state: 'up' | 'down' | 'unknown' | 'planned';
 }
-export interface Observed {
+export interface Observed extends Verdict {
   status: Status;
   topology: { hosts: Host[]; foreign_nodes: ForeignNode[]; links: Link[] };
 }

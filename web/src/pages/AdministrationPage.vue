@@ -128,7 +128,7 @@ watch(
           <td>
             <RouterLink :to="link(`administration?job=${job.id}`)">{{ titleOf(job.task) }}</RouterLink>
           </td>
-          <td><JobState :state="job.state" /></td>
+          <td><JobState :verdict="job.verdict" /></td>
           <td>{{ visible(job.user) || t('local user', '本机用户') }}</td>
           <td><TimeStamp :ms="job.started_ms" /></td>
         </tr>

@@ -5,10 +5,24 @@
 #include <algorithm>
 
 #include "apps/deploy/run/report_json.hpp"
+#include "apps/deploy/run/status.hpp"
 #include "base/utc_time.hpp"
-#include "codec/json_writer.hpp"
+#include "codec/verdict_json.hpp"
 
 namespace hanse::deploy::page {
+namespace {
+
+// A run is incomplete, and has not failed, if all that remains is to reach some hosts.
+Verdict verdict_of_run(const ApplyResult& result) {
+  Verdict verdict = verdict_of(result.remaining);
+  const bool has_failed_step = std::ranges::count(result.steps, Progress::State::failed, &Progress::state) > 0;
+  if (result.outcome == Outcome::waiting) verdict.omit("the steps that wait for other organisations");
+  else if (has_failed_step || !result.remaining.unhealthy.empty()) verdict.fail();
+  if (result.outcome != Outcome::done && verdict.has_passed()) verdict.fail();
+  return verdict;
+}
+
+}  // namespace
 
 Result<void> ApplyJob::start(Deployment deployment, ApplyOptions options) {
   const std::lock_guard lock(mutex_);
@@ -53,7 +67,7 @@ std::string ApplyJob::to_json() const {
   json.key("elapsed_ms").number((result_ ? ended_ms_ : wall_clock_ms()) - started_ms_).key("steps").begin_array();
   for (const Progress& step : steps_) json.raw(deploy::json_of(step));
   json.end_array();
-  if (result_ && *result_) json.key("result").raw(deploy::json_of(**result_));
+  if (result_ && *result_) write_verdict(json.key("result").raw(deploy::json_of(**result_)), verdict_of_run(**result_));
   else if (result_) json.key("error").text(result_->error().text);
   return json.end_object().take();
 }

@@ -9,7 +9,7 @@
 #include "apps/deploy/page/file_editor.hpp"
 #include "apps/deploy/page/topology.hpp"
 #include "apps/deploy/run/report_json.hpp"
-#include "codec/json_writer.hpp"
+#include "codec/verdict_json.hpp"
 #include "server/console/json.hpp"
 
 namespace hanse::deploy::page {
@@ -49,8 +49,14 @@ Result<ApplyOptions> read_apply_options(const Json& arguments) {
 Result<std::string> call_status(const Deployment& deployment, const Json& arguments) {
   const auto status = TRY(deployment_status(deployment, arguments.value("verify", false)));
   JsonWriter json;
-  json.begin_object().key("status").raw(json_of(status));
+  write_verdict(json.begin_object().key("status").raw(json_of(status)), status.verdict());
   return json.key("topology").raw(json_of(make_topology(deployment, status))).end_object().take();
+}
+
+Result<std::string> call_check(const Deployment& deployment) {
+  const auto report = TRY(check_deployment(deployment));
+  JsonWriter json;
+  return write_verdict(json.begin_object().key("report").raw(json_of(report)), report.verdict()).end_object().take();
 }
 
 Result<std::string> call_plan(const LoadedFile& file, const Json& arguments) {
@@ -86,7 +92,7 @@ Result<std::string> call_with_deployment(std::string_view method, const std::str
   if (method == "status") return call_status(file.deployment, arguments);
   if (method == "plan") return call_plan(file, arguments);
   if (method == "logs") return call_logs(file.deployment, arguments);
-  if (method == "check") return json_of(TRY(check_deployment(file.deployment)));
+  if (method == "check") return call_check(file.deployment);
   return call_apply(std::move(file), arguments, job);
 }
 

@@ -11,6 +11,7 @@
 #include <filesystem>
 #include <thread>
 
+#include "base/incomplete_status.hpp"
 #include "os/directories.hpp"
 #include "os/files.hpp"
 #include "os/memory_file.hpp"
@@ -26,7 +27,8 @@ using Files = std::map<std::string, std::string>;
 
 constexpr std::size_t kRunningJobsMax = 4, kKeptJobsMax = 20;
 constexpr std::size_t kOutputBytesMax = 1 << 20;
-constexpr std::chrono::hours kTaskTimeout{24};  // Backing up or syncing a large ledger takes hours.
+constexpr Code kIncompleteJob = Code::not_current;  // No other step of a job fails with this code.
+constexpr std::chrono::hours kTaskTimeout{24};      // Backing up or syncing a large ledger takes hours.
 
 std::string tail_of(const MemoryFile& output) {
   const std::size_t size = output.size();
@@ -36,7 +38,7 @@ std::string tail_of(const MemoryFile& output) {
 
 // A profile would add options to the command, and a node that the command starts must not notify systemd.
 std::vector<std::string> task_environment() {
-  std::vector<std::string> environment;
+  std::vector<std::string> environment{fmt::format("{}=1", kIncompleteStatusVariable)};
   for (char** entry = environ; *entry != nullptr; ++entry) {
     const std::string_view variable = *entry;
     if (!variable.starts_with("HANSE_PROFILE=") && !variable.starts_with("NOTIFY_SOCKET="))
@@ -55,6 +57,7 @@ Result<void> wait_for_command(pid_t child, const std::stop_token& stop) {
   }
   if (status == 0) return {};
   if (WIFSIGNALED(*status)) return fail(Code::io, "the command was terminated by signal {}", WTERMSIG(*status));
+  if (WEXITSTATUS(*status) == kIncompleteStatus) return fail(kIncompleteJob, "the command could not check everything");
   return fail(Code::io, "the command exited with status {}", WEXITSTATUS(*status));
 }
 
@@ -152,6 +155,7 @@ Result<std::int64_t> TaskJobs::start(TaskPlan plan, JobOptions options) {
     auto results = run_job(plan, options, status.id, job.output, stop);
     status.is_running = false;
     if (!results) status.error = results.error();
+    status.is_incomplete = !results && results.error().code == kIncompleteJob;
     options.on_finish(status);
     const std::lock_guard finishing(mutex_);
     job.status = std::move(status);

@@ -28,6 +28,7 @@ struct JobStatus {
   std::int64_t started_ms = 0;
   bool is_running = true;
   std::optional<Error> error;  // Never quotes the output.
+  bool is_incomplete = false;  // `error` is only that the command could not check everything.
 };
 
 struct JobReport {

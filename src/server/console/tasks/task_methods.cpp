@@ -62,11 +62,14 @@ Json parameter_json(const TaskParameter& parameter) {
 
 Json job_json(const JobStatus& job) {
   const std::string_view outcome = job.error ? "failed" : "succeeded";
+  std::string_view verdict = job.error ? "failed" : "passed";
+  if (job.is_incomplete) verdict = "incomplete";
   return {{"id", job.id},
           {"task", job.task},
           {"user", job.user},
           {"started_ms", job.started_ms},
-          {"state", job.is_running ? "running" : outcome}};
+          {"state", job.is_running ? "running" : outcome},
+          {"verdict", job.is_running ? Json() : Json(verdict)}};
 }
 
 Result<Json> list_tasks(const Call& call) {
@@ -158,12 +161,13 @@ std::span<const Method> task_methods() {
        "start a task as a background job; `values` is a JSON object, `file` is a list of [parameter, base64], and "
        "`password` unlocks the CA key", "{id:integer}"},
       {"task-jobs", Role::admin, reads, {}, list_jobs, "list the recent jobs, newest first",
-       "[{id:integer task:text user:text started_ms:integer state:'running'|'succeeded'|'failed'}]"},
+       "[{id:integer task:text user:text started_ms:integer state:'running'|'succeeded'|'failed' "
+       "verdict:'passed'|'failed'|'incomplete'|null}]"},
       {"task-job", Role::admin, reads, {kId}, get_job,
        "get a job's state, output and result files in base64; a new API key is returned only once, to the user who "
        "started the job",
        "{id:integer task:text user:text started_ms:integer state:'running'|'succeeded'|'failed' arguments:[text] "
-       "error:text output:text|null files:{*:text}}"},
+       "verdict:'passed'|'failed'|'incomplete'|null error:text output:text|null files:{*:text}}"},
       {"cancel-task", Role::admin, changes, {kId}, cancel_job, "kill a running job, without undoing its changes"},
   };
   // clang-format on
