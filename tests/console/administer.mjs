@@ -115,7 +115,12 @@ async function withoutOptIn(page, chain) {
   await see(page, 'hanse node demote DIR node0');
   await look(page, 'administration-disabled');
   assert.equal((await ask(url, 'start-task', { name: 'client-init', confirm: true })).status, 403);
-  await runTask(url, 'backup');
+  // This node is not a member of the new group, so it cannot tell whether its copy is current.
+  const backup = await waitForJob(url, await api(url, 'start-task', { name: 'backup', confirm: true }));
+  assert.deepEqual([backup.state, backup.verdict], ['failed', 'incomplete'], backup.output);
+  assert.match(backup.output, /^INCOMPLETE: node1 trade: /m);
+  await go(page, 'group0/administration');
+  await see(page.locator('td .tag.warning'), 'Incomplete');
   assert.equal(readdirSync(join(chain.node(1), 'backups')).length, 1);
   assert.match((await runTask(url, 'group-usage', { values: { group: 'group0' } })).output, /group0/);
 }
@@ -128,8 +133,6 @@ async function checkGuards(chain) {
 
   // A proposal cannot be committed while the second sealer is stopped.
   chain.run('chain', 'stop', chain.node(1));
-  await until('a job is incomplete', 60_000, async () =>
-    (await waitForJob(url, await api(url, 'start-task', { name: 'chain-status' }))).verdict === 'incomplete');
   const proposal = { name: 'proposal-new', values: { change: 'setting', arguments: ['tx_count_limit', 2000], force: true }, confirm: true };
   const started = await api(url, 'start-task', proposal);
   assert.match(await rejection(proposal), /still running/);
