@@ -1,9 +1,10 @@
+#!/usr/bin/env node
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
 // Damages the databases of any number of nodes, some of them while others are down. No node may give a wrong answer or
 // forget its votes, and the group must repair itself once its nodes are up.
 //   --seed N, --seeds COUNT   the first history, and how many are run
-//   --cost BLOCKS             instead, compares the repair of one damaged byte with downloading a ledger of that length
+//   --cost TRANSFERS          instead, compares the repair of one damaged byte with downloading a ledger of that length
 import assert from 'node:assert/strict';
 import { randomBytes } from 'node:crypto';
 import { once } from 'node:events';
@@ -45,10 +46,10 @@ class Group {
     }));
   }
 
-  async commit(blockCount, count = kTransfersPerBlock) {
+  async commit(blockCount) {
     for (let block = 0; block < blockCount; block++) {
       const signed = [];
-      for (let i = 0; i < count; i++) {
+      for (let i = 0; i < kTransfersPerBlock; i++) {
         const to = ethers.hexlify(randomBytes(20));
         const nonce = this.payees.push(to) - 1;
         signed.push(await accounts[0].signTransaction({ type: 2, chainId: 20200, nonce, to, value: 1, data: ethers.hexlify(randomBytes(300)), gasLimit: 100_000 }));
@@ -156,7 +157,7 @@ async function runHistory(chain, seed) {
   for (const i of group.all) assert.doesNotMatch(group.log(i), /data\.damaged-|non-voting: /, `node${i} has forgotten its votes`);
 }
 
-async function measureCost(chain, blockCount) {
+async function measureCost(chain, count) {
   const group = new Group(chain);
   const measure = async (what, isDone) => {
     const start = now();
@@ -167,13 +168,14 @@ async function measureCost(chain, blockCount) {
     await group.stop([1]);
   };
   group.start(group.all);
-  await group.commit(blockCount, 400);
+  await until('node0 answers', 60_000, () => rpc(chain.web3(0), 'eth_getBalance', accounts[0].address, 'latest'));
+  await chain.jsonLater('bench', 'transfer', '--rpc', chain.web3(0), '--txs', String(count), '--receivers', String(count), '--batch', '100');
   const head = await rpc(chain.web3(0), 'eth_blockNumber');
   const isCaughtUp = async () => Number(await rpc(chain.web3(1), 'eth_blockNumber')) >= Number(head);
   await until('node1 has all blocks', 60_000, isCaughtUp);
   await group.stop([1]);
   await measure('starting', isCaughtUp);
-  flip(group.tables(1, '85')[0], 0);
+  flip(group.tables(1, '85')[0], 0.5);
   await measure('repairing one byte', () => /repaired .*sst/.test(group.log(1)) && isCaughtUp());
   console.log(group.log(1).match(/the repair needed \d+ blocks/)[0], `of ${Number(head)}`);
   rmSync(group.data(1), { recursive: true });

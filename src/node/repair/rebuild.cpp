@@ -127,17 +127,6 @@ Result<std::unique_ptr<ledger::Ledger>> open_new_ledger(const StorePlace& place,
   return ledger::Ledger::open(std::move(store), place.genesis, place.history);
 }
 
-Result<void> check_room(const StorePlace& place) {
-  std::error_code error;
-  const std::uint64_t free = std::filesystem::space(std::filesystem::path(place.folder).parent_path(), error).available;
-  const std::uint64_t needed = total_file_bytes(place.folder + "/") + 2 * kv::kSpareBytes;
-  const std::uint64_t written = total_file_bytes(rebuilding_folder(place));
-  if (error || free + written >= needed) return {};
-  return fail(Code::io,
-              "the disk has {} MiB left, but a second copy of the database needs {} MiB; free some disk space",
-              free >> 20, (needed - written) >> 20);
-}
-
 // Returns false if the new ledger cannot replace the damaged one, whose newest blocks have become unreadable.
 Result<bool> complete(const StorePlace& place, const DamagedLedger& damaged) {
   const auto rebuilt = TRY(open_new_ledger(place, rebuilt_folder(place)));
@@ -178,10 +167,21 @@ bool can_rebuild(const StorePlace& place, const LedgerView& view, bool has_archi
 
 bool is_rebuilding(const StorePlace& place) { return path_exists(rebuilding_folder(place)); }
 
+Result<void> check_room(const StorePlace& place, const std::string& archive_folder) {
+  std::error_code error;
+  const std::uint64_t free = std::filesystem::space(std::filesystem::path(place.folder).parent_path(), error).available;
+  const std::uint64_t needed =
+      total_file_bytes(place.folder + "/") + total_file_bytes(archive_folder) + 2 * kv::kSpareBytes;
+  const std::uint64_t written = total_file_bytes(rebuilding_folder(place));
+  if (error || free + written >= needed) return {};
+  return fail(Code::io,
+              "the disk has {} MiB left, but a second copy of the database needs {} MiB; free some disk space",
+              free >> 20, (needed - written) >> 20);
+}
+
 Result<void> rebuild(const StorePlace& place, const std::function<std::shared_ptr<const LedgerView>()>& damaged,
                      BlockFetcher* fetcher, const std::stop_token& stop) {
   constexpr BlockNumber kBlocksBehindMax = 64;  // These are executed while the group restarts.
-  TRY(check_room(place));
   auto opened = open_new_ledger(place, rebuilding_folder(place));
   if (!opened || (*opened)->view()->head().number > damaged()->head().number) {
     opened = std::unique_ptr<ledger::Ledger>();

@@ -20,10 +20,12 @@ Result<DamagedLedger> open_damaged_ledger(const StorePlace& place);
 // Returns true if all of the ledger's blocks are its own or in its archive, and can be executed.
 bool can_rebuild(const StorePlace& place, const ledger::LedgerView& view, bool has_archive);
 bool is_rebuilding(const StorePlace& place);
+// Fails with io if the disk has no room for a second database, which also holds the archived blocks at first.
+Result<void> check_room(const StorePlace& place, const std::string& archive_folder);
 
 // Continues the new ledger up to the head of the view that `damaged` returns, and marks it as ready to install. Without
-// `fetcher`, it ends before the first unreadable block. Errors: not_found (see BlockFetcher), io (also if the disk has
-// no room for both databases), corrupt (a block gives another result).
+// `fetcher`, it ends before the first unreadable block. Errors: not_found (see BlockFetcher), io, corrupt (a block
+// gives another result).
 Result<void> rebuild(const StorePlace& place, const std::function<std::shared_ptr<const ledger::LedgerView>()>& damaged,
                      BlockFetcher* fetcher, const std::stop_token& stop);
 

@@ -159,6 +159,15 @@ TEST(Rebuild, KeepsTheVotesOfADatabaseThatDoesNotOpen) {
   EXPECT_TRUE(damaged_stores_of(node.place().folder).empty());
 }
 
+TEST(Rebuild, NeedsRoomForTheDatabaseAndItsArchive) {
+  const Node node;
+  const fs::path archive = node.folder.path() / "archive";
+  std::ofstream(archive).put('a');
+  EXPECT_TRUE(check_room(node.place(), archive));
+  fs::resize_file(archive, 2 * fs::space(archive).capacity);  // The file is sparse.
+  EXPECT_EQ(check_room(node.place(), archive).error().code, Code::io);
+}
+
 TEST(Rebuild, KeepsTheOldDatabaseAndStopsVotingIfAVoteIsUnreadable) {
   for (const char* family : {"default", "85", "8e"}) {
     Voter node;

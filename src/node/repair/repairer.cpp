@@ -61,8 +61,12 @@ Result<void> Repairer::repair(const std::stop_token& stop) {
     if (done) context_.log.warn("the repair needed {} blocks from members or archives; restarting", fetcher.count());
     return done;
   };
+  const auto rebuild_from = [&](const auto& source, BlockFetcher* others) -> Result<void> {
+    TRY(check_room(place, context_.sources.archive_folder));
+    return log_cost(rebuild(place, source, others, stop));
+  };
   if (const auto& damaged = context_.damaged)
-    return log_cost(rebuild(place, [&] { return damaged->view; }, damaged->votes ? &fetcher : nullptr, stop));
+    return rebuild_from([&] { return damaged->view; }, damaged->votes ? &fetcher : nullptr);
 
   const auto view = host_.view();
   const auto files = host_.ledger().damaged_files();
@@ -75,7 +79,7 @@ Result<void> Repairer::repair(const std::stop_token& stop) {
     if (patched || (patched.error().code != Code::corrupt && !(may_rebuild() && has_receipts_only && is_alone)))
       return log_cost(std::move(patched));
   }
-  if (may_rebuild()) return log_cost(rebuild(place, [this] { return host_.view(); }, &fetcher, stop));
+  if (may_rebuild()) return rebuild_from([this] { return host_.view(); }, &fetcher);
   const auto damage = host_.broken_store();
   return damage ? give_up(*damage) : Result<void>();
 }
