@@ -324,7 +324,8 @@ Result<std::unique_ptr<GroupHost>> GroupHost::open(GroupHostConfig config, std::
                                                    Runtime& runtime, Registry& metrics, const Log& log,
                                                    std::unique_ptr<ledger::TrieRows> warm_tries) {
   auto opened = TRY(open_ledger(config, std::move(store), runtime.wall_ms(), std::move(warm_tries)));
-  if (const std::uint64_t unknown = opened->view()->config().features.bits & ~Features::known().bits)
+  const std::uint64_t known = Features::known().bits | config.genesis.config.features.bits;  // See kAnySender.
+  if (const std::uint64_t unknown = opened->view()->config().features.bits & ~known)
     return fail(Code::newer_data, "group {} uses features that this version does not support (0x{:x}); upgrade Hanse",
                 config.genesis.config.group_id, unknown);
   auto impl = std::make_unique<Impl>(std::move(config), std::move(opened), runtime, metrics, log);

@@ -170,7 +170,7 @@ TEST(GroupHost, DoesNotOpenALedgerWithAnUnknownFeature) {
   config.genesis.config.sealers.push_back({config.key.public_key, 1});
   const TemporaryFolder folder("ledger");
   GroupConfig next = config.genesis.config;
-  next.features.bits |= std::uint64_t{1} << 63;
+  next.features.bits |= std::uint64_t{1} << 62;
   ASSERT_TRUE(ledger::Ledger::open(kv::open_rocksdb(folder.path()).value(), config.genesis).value()->amend({}, next));
   Threads threads;
   Registry registry;
