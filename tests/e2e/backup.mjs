@@ -3,7 +3,7 @@
 // Copyright the Hanse authors
 // One backup restores a whole node: a group, a Fabric channel, the policy, the audit log, the console and a CA. The schedule, the
 // rotation and the restore survive being killed (docs/operate/backup-and-archive.md).
-//   --stages schedule,kills
+//   --stages schedule,stale,kills
 //   --stride 1          kill at every Nth system call
 //   --syscalls rename,unlink,mkdir
 import assert from 'node:assert/strict';
@@ -100,6 +100,17 @@ async function schedule(chain) {
   expectOutput(1, /backup\.ini does not match/, 'drill', latest);
 }
 
+async function stale(chain) {
+  const node = join(chain.dir, 'node0'), directory = beside(chain, 'backups');
+  mkdirSync(directory);
+  appendFileSync(join(node, 'config.ini'), `\n[backup]\ndirectory = ${directory}\nevery = 1s\n`);
+  chain.run('chain', 'start', node);
+  await until('the node reports the stale backup', 120_000, async () => /"backup".*no good backup.*stale/s.test(await page(chain, 'problems')));
+  assert.deepEqual(verifiedIn(directory), []);
+  chain.start();
+  await until('a backup is verified', 120_000, () => verifiedIn(directory).length > 0);
+}
+
 async function kills(chain) {
   const node = join(chain.dir, 'node0'), directory = beside(chain, 'backups'), saved = beside(chain, 'saved');
   const options = { stride: option('stride', 1), syscalls: option('syscalls', 'rename,unlink,mkdir').split(',') };
@@ -138,7 +149,7 @@ async function kills(chain) {
   console.log(`${rotations} kills of a rotation, ${restores} of a restore`);
 }
 
-const stages = { schedule, kills };
+const stages = { schedule, stale, kills };
 const chosen = selectStages(Object.keys(stages));
 if (chosen.includes('kills')) await requireStrace();
-for (const name of chosen) await accept(`backup, ${name}`, { nodes: 1, args: ['--console', 'admin'] }, stages[name]);
+for (const name of chosen) await accept(`backup, ${name}`, { nodes: name === 'stale' ? 4 : 1, args: ['--console', 'admin'] }, stages[name]);

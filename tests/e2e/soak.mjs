@@ -74,7 +74,7 @@ async function injectFaults(network, signal) {
     while (isRunning()) await runRound(network, nodeProcedures, target => isRunning() && !target.dir.startsWith(measured.owner.dir));
   });
   const newest = readdirSync(backups).filter(name => name.endsWith('Z')).sort().at(-1);
-  await network.run('drill', join(backups, newest));
+  await network.run('drill', join(backups, newest), '--recovery-key', join(measured.owner.dir, 'recovery.key'));
   return samples;
 }
 

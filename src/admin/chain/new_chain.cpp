@@ -13,6 +13,7 @@
 #include "admin/site/site_standby.hpp"
 #include "base/utc_time.hpp"
 #include "keys/key_file.hpp"
+#include "keys/recovery_key.hpp"
 #include "os/files.hpp"
 #include "os/private_files.hpp"
 #include "protocol/chain_name.hpp"
@@ -47,9 +48,12 @@ Result<void> write_identities(node::FolderWriter& writer, const ChainPlan& plan)
   const auto validity = x509::Validity::days(plan.certificate_days);
   const auto authority =
       TRY(write_authority(writer, chain_name_of(plan.chain_id) + "-ca", validity, plan.certificates));
+  const std::string recovery_key = TRY(create_recovery_key());
+  writer.file(kRecoveryKeyFile, recovery_key, kSecretMode);
   for (std::size_t i = 0; i < plan.node_count; ++i) {
     const std::string name = node_name(i);
     TRY(write_node_identity(writer, name, authority, name, authority.certificate, validity));
+    writer.file(name + "/" + kRecoveryCertificateFile, TRY(recovery_certificate_in(recovery_key)), kPublicMode);
   }
   return {};
 }

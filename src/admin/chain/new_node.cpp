@@ -16,6 +16,7 @@
 #include "base/utc_time.hpp"
 #include "keys/key_file.hpp"
 #include "keys/pem_file.hpp"
+#include "keys/recovery_key.hpp"
 #include "net/address.hpp"
 #include "net/tls/tls.hpp"
 #include "os/files.hpp"
@@ -122,6 +123,8 @@ Result<void> write_all(node::FolderWriter& writer, const std::string& chain_fold
   TRY(check_may_issue(chain_folder, authority.certificate, wall_clock_ms()));
   const auto trusted = TRY(read_pem_file(node0.gateway.ca_file));
   TRY(write_node_identity(writer, "", authority, own.name, trusted, x509::Validity::days(kCertificateDays)));
+  if (const auto recovery = TRY(pem_if_present(node0.folder + "/" + kRecoveryCertificateFile)); !recovery.empty())
+    writer.file(kRecoveryCertificateFile, recovery, kPublicMode);
   const auto of_clients = TRY(own.rpc.ca_file.empty() ? Result<std::string>("") : read_pem_file(node0.rpc.ca_file));
   if (!of_clients.empty()) writer.file(kClientAuthority, of_clients, kPublicMode);
   TRY(write_client_access(writer, node0, authority, own));

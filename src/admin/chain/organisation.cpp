@@ -13,6 +13,7 @@
 #include "admin/pki/identity_files.hpp"
 #include "base/utc_time.hpp"
 #include "keys/key_file.hpp"
+#include "keys/recovery_key.hpp"
 #include "net/address.hpp"
 #include "node/config/paths.hpp"
 #include "node/journal/change_journal.hpp"
@@ -70,6 +71,8 @@ Result<void> write_node(node::FolderWriter& writer, const Organisation& organisa
   TRY(write_node_identity(writer, "", organisation.authority, config.name, trusted,
                           x509::Validity::days(kCertificateDays)));
   writer.file(kClientAuthority, trusted, kPublicMode);
+  if (const auto key = read_text_file(organisation.folder + "/" + kRecoveryKeyFile))
+    writer.file(kRecoveryCertificateFile, TRY(recovery_certificate_in(*key)), kPublicMode);
   for (std::size_t i = 0; i < keys.size(); ++i) {
     const std::string at = fmt::format("groups/{}/", request.groups[i].id);
     writer.file(at + "node.key", to_pem(keys[i].node), kSecretMode);
@@ -124,6 +127,7 @@ Result<void> write_organisation(const std::string& folder, const std::string& na
   return node::write_folder(folder, true, [&](node::FolderWriter& writer) -> Result<void> {
     TRY(make_shared_directory(writer.root()));  // Its nodes may run as other users.
     TRY(write_authority(writer, name + "-ca", x509::Validity::days(kCertificateDays), std::ranges::max(suites)));
+    writer.file(kRecoveryKeyFile, TRY(create_recovery_key()), kSecretMode);
     for (const Suite suite : suites) writer.file(governor_file(suite), to_pem(KeyPair::generate(suite)), kSecretMode);
     return {};
   });

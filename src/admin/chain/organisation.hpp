@@ -4,6 +4,7 @@
 //
 //   ca/ca.crt ca.key                its own authority, <name>-ca
 //   sdk/ca.crt sdk.crt sdk.key      for its programs that connect to its nodes over TLS
+//   recovery.key                    opens the keys in its nodes' backups
 //   governor.pem, governor-sm.pem   the accounts that govern groups of either suite for it
 //   <name>-node<i>.request          what the others get of a node (node_request.hpp)
 //   node<i>/                        as in a chain's folder (chain_files.hpp). groups/<id>/governor.pem is a link to the

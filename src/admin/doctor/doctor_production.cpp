@@ -13,11 +13,13 @@
 #include "admin/layout/policy_holders.hpp"
 #include "admin/layout/site_addresses.hpp"
 #include "admin/process/node_pair.hpp"
+#include "admin/storage/backup_files.hpp"
 #include "base/display/name_list.hpp"
 #include "base/hex.hpp"
 #include "base/utc_time.hpp"
 #include "client/requests/built_in_calls.hpp"
 #include "client/requests/test_accounts.hpp"
+#include "keys/recovery_key.hpp"
 #include "node/config/certificates.hpp"
 #include "node/config/paths.hpp"
 #include "node/stores/encrypted_node.hpp"
@@ -116,7 +118,8 @@ Result<void> check_stored_keys(const Installation& site, Shortfalls& out) {
   const node::NodeConfig& config = site.node->config;
   const std::filesystem::path folder = config.folder;
   std::set<std::filesystem::path> keys{folder / "ca/ca.key", folder / "conf/ca.key"};
-  for (const char* name : {"ca/ca.key", "governor.pem", "governor-sm.pem"}) keys.insert(folder.parent_path() / name);
+  for (const char* name : {"ca/ca.key", "governor.pem", "governor-sm.pem", kRecoveryKeyFile})
+    keys.insert(folder.parent_path() / name);
   for (const node::GroupFolder& group : config.groups) keys.insert(governance_key_file(group));
   for (const std::filesystem::path& key : keys) {
     std::error_code error;
@@ -249,7 +252,7 @@ Result<void> check_monitoring(const Installation& site, Shortfalls& out) {
 
 // Only the primary of a pair takes backups, so the newest backup of either member counts.
 Result<void> check_backups(const Installation& site, Shortfalls& out) {
-  bool has_recent = false;
+  bool has_recent = false, has_keys = false;
   for (const ServingProcess& member : site.processes) {
     if (!is_node(member.process.role)) continue;
     const std::string& folder = member.process.folder;
@@ -260,12 +263,20 @@ Result<void> check_backups(const Installation& site, Shortfalls& out) {
       return {};
     }
     const node::BackupSeries series = TRY(node::list_backup_series(folder, settings.directory));
-    has_recent |= std::ranges::any_of(series, [&](const node::SeriesEntry& backup) {
-      return backup.state == node::SeriesEntry::State::verified &&
-             site.now_ms - backup.started_ms <= 2 * settings.every_s * 1000;
-    });
+    for (const node::SeriesEntry& backup : series) {
+      if (backup.state != node::SeriesEntry::State::verified ||
+          site.now_ms - backup.started_ms > 2 * settings.every_s * 1000)
+        continue;
+      has_recent = true;
+      const auto left_out = TRY(read_left_out(backup.path));
+      has_keys |= left_out && std::ranges::count(*left_out, LeftOutFile::Reason::secret, &LeftOutFile::reason) == 0 &&
+                  node::has_current_recovery_key(folder, backup.path);
+    }
   }
   if (!has_recent) out.emplace_back("there is no verified backup from the last two periods of the schedule");
+  else if (!has_keys)
+    out.push_back(fmt::format("no recent backup has the node's keys, encrypted for {}, so none can restore a lost host",
+                              kRecoveryCertificateFile));
   return {};
 }
 
@@ -281,7 +292,7 @@ constexpr ProductionCheck kProductionChecks[] = {
     {"sealers", check_sealers, "run at least four sealers of equal weight, or three under Raft"},
     {"organisations", check_organisations, "let each organisation run its own CA"},
     {"committee", check_governors, "govern the group by a committee in which each organisation has its own key"},
-    {"keys", check_stored_keys, "move the CA and governor keys to a machine that runs no node"},
+    {"keys", check_stored_keys, "move the CA, governor and recovery keys to a machine that runs no node"},
     {"certificates", check_lifetimes, "renew it; see `hanse certificate --help`"},
     {"encryption", check_encrypted, "run `hanse encryption on`, or `hanse encryption status` for details"},
     {"access", check_access, "run `hanse client init`, set `mode = enforce` and remove `anonymous`"},
@@ -289,7 +300,8 @@ constexpr ProductionCheck kProductionChecks[] = {
     {"console", check_console_role, "remove [console] anonymous, and create users with `hanse console DIR save-user`"},
     {"audit", check_audit, "run `hanse client init`, and leave [audit] when_failing at reject"},
     {"monitoring", check_monitoring, "set [rpc] console_port", false},
-    {"backups", check_backups, "set [backup] directory, and let the node finish a backup"},
+    {"backups", check_backups,
+     "set [backup] directory, install a recovery certificate, and let the node finish a backup"},
     {"features", check_features, "run `hanse proposal protect DIR`"},
     {"chain-id", check_chain_id, "run `hanse proposal new DIR setting web3_chain_id NUMBER`, and update the clients"},
 };

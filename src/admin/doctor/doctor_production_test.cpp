@@ -81,7 +81,7 @@ TEST(DoctorProduction, FindsTestAccountsAndGovernorKeys) {
   write_chain({.groups = {{"g"}}, .node_count = 1, .governed = true}, governed).value();
   EXPECT_PRED_FORMAT2(IsSubstring, "funds test accounts", production_verdict(funded + "/node0", "development"));
   EXPECT_EQ(production_verdict(governed + "/node0", "development"), "passed");
-  for (const char* key : {"/ca/ca.key", "/node0/groups/g/governor.pem"}) {
+  for (const char* key : {"/ca/ca.key", "/recovery.key", "/node0/groups/g/governor.pem"}) {
     EXPECT_PRED_FORMAT2(IsSubstring, key, production_verdict(governed + "/node0", "keys"));
     std::filesystem::remove(governed + key);
   }
@@ -189,7 +189,12 @@ TEST(DoctorProduction, NeedsARecentVerifiedBackup) {
   write_small_file(backup + node::kUnverifiedBackup + "/SHA256SUMS", "", kSecretMode, false).value();
   EXPECT_PRED_FORMAT2(IsSubstring, "no verified backup", production_verdict(node, "backups"));
   std::filesystem::rename(backup + node::kUnverifiedBackup, backup);
+  write_small_file(backup + "/left-out.txt", "", kSecretMode, false).value();
+  EXPECT_PRED_FORMAT2(IsSubstring, "none can restore", production_verdict(node, "backups")) << "another recovery key";
+  std::filesystem::copy(node + "/conf/recovery.crt", backup);
   EXPECT_EQ(production_verdict(node, "backups", 1), "passed");
+  write_small_file(backup + "/left-out.txt", "secret groups/group0/node.key\n", kSecretMode, false).value();
+  EXPECT_PRED_FORMAT2(IsSubstring, "none can restore", production_verdict(node, "backups"));
   EXPECT_PRED_FORMAT2(IsSubstring, "no verified backup", production_verdict(node, "backups", 3));
 }
 

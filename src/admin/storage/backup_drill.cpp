@@ -49,6 +49,8 @@ struct Drill {
   fs::path backup, ledgers, files;
   ConfigFile facts;
   OnProgress on_progress;
+  const DrillRequest& request;
+  Secrets secrets;
   std::vector<DrillCheck> checks = {};
 
   void record(std::string subject, const Result<std::string>& found) {
@@ -105,6 +107,13 @@ struct Drill {
   // A file that refers to a key device is not followed.
   Result<std::string> check_keys(const std::string& keys_file) {
     const fs::path folder = files / "keys";
+    for (const std::string& group : std::vector(facts.sections()))
+      if (facts.find(group, "node") && !node::path_exists(folder / "groups" / group / "node.key") &&
+          !node::path_exists(files / "files/groups" / group / "node.key"))
+        return fail(Code::bad_key,
+                    "the backup lacks the node's key for {}, so it cannot restore a lost host; see "
+                    "docs/operate/backup-and-archive.md#the-recovery-key",
+                    group);
     const auto names = TRY(list_files_below(folder));
     for (const fs::path name : names) {
       std::string text = TRY(read_whole_file(folder / name));
@@ -139,12 +148,16 @@ struct Drill {
   Result<void> check_files(const std::string& keys_file) {
     const auto left_out = TRY(read_left_out(backup));
     if (!left_out) {
-      checks.push_back({"other parts", true, "none, because an earlier release made this backup"});
+      checks.push_back({"other parts", false, "none, so this backup of release 0.2.0 cannot restore a lost host"});
       return {};
     }
     TRY(unpack_backup(backup, kBackupParts, keys_file, files));
     record("configuration", check_configuration());
-    if (node::path_exists(files / "keys")) record("private keys", check_keys(keys_file));
+    TRY(write_secret_files(secrets, files / "keys"));
+    const bool has_keys = node::path_exists(files / "keys");
+    if (!has_keys && !request.skips_sealed_keys && node::path_exists(backup / kSealedKeysFile))
+      checks.push_back({"private keys", false, "they are encrypted; add --recovery-key to check them", true});
+    else if (has_keys || !request.skips_sealed_keys) record("private keys", check_keys(keys_file));
     if (node::path_exists(files / "policy")) record("access policy", check_policy());
     const auto audit_files = TRY(list_files_below(files / "audit-logs"));
     std::set<std::string> logs;
@@ -157,6 +170,16 @@ struct Drill {
     return {};
   }
 };
+
+// A new host would not have the password file either.
+Result<void> use_sealed_password(const std::string& password, const std::string& directory) {
+  if (password.empty()) return {};
+  std::error_code ignored;
+  auto keys = TRY(encryption::load_wrapped_keys(node::keys_file_in(directory)));
+  keys.service.password_file = fs::absolute(directory + "/encryption.password", ignored);
+  TRY(write_small_file(keys.service.password_file, password, kSecretMode, false));
+  return write_small_file(node::keys_file_in(directory), encryption::to_text(keys), kSecretMode, false);
+}
 
 Result<std::string> make_drill_directory() {
   std::error_code error;
@@ -171,7 +194,9 @@ Result<std::string> make_drill_directory() {
 
 Verdict verdict_of(const std::vector<DrillCheck>& checks) {
   Verdict verdict;
-  if (!std::ranges::all_of(checks, &DrillCheck::is_good)) verdict.fail();
+  for (const DrillCheck& check : checks)
+    if (check.is_omitted) verdict.omit(check.subject + ": " + check.detail);
+    else if (!check.is_good) verdict.fail();
   return verdict;
 }
 
@@ -188,13 +213,15 @@ Result<std::vector<DrillCheck>> drill_backup(const DrillRequest& request, const 
   std::optional<ScratchDirectory> temporary;
   if (request.into.empty()) temporary.emplace(ledgers);
   const std::string files = request.files_into.empty() ? ledgers : request.files_into;
-  Drill drill{request.backup, ledgers, files, std::move(facts), on_progress};
+  Secrets secrets = TRY(open_backup_secrets(request.backup, request.recovery_key_file));
+  Drill drill{request.backup, ledgers, files, std::move(facts), on_progress, request, std::move(secrets)};
   drill.checks.push_back({"checksums", true, "all files match"});
   const std::string own_keys = node::keys_file_in(request.backup), keys_file = node::keys_file_in(files);
-  for (const std::string& directory : {ledgers, files}) {
+  for (const std::string& directory : std::set{ledgers, files}) {
     TRY(make_private_directory(directory));
     if (node::path_exists(own_keys))
       TRY(node::copy_keys_file(request.keys_file.empty() ? own_keys : request.keys_file, directory));
+    if (request.keys_file.empty()) TRY(use_sealed_password(drill.secrets.password, directory));
   }
   if (node::path_exists(own_keys)) {
     TRY(encryption::load_node_keys(keys_file));

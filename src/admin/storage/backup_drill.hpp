@@ -20,12 +20,16 @@ struct DrillRequest {
   std::string keys_file = {};  // Takes the place of the backup's encryption.ini.
   // If it is set, the decrypted files go here instead of into `into`, which then gets only the ledgers.
   std::string files_into = {};
+  std::string recovery_key_file = {};
+  // The node drills its own backups, but has no recovery key. `hanse doctor` checks that they include the keys.
+  bool skips_sealed_keys = false;
 };
 
 struct DrillCheck {
   std::string subject;
   bool is_good = false;
   std::string detail;  // What was found, or the cause of the failure.
+  bool is_omitted = false;  // It is not good, because it could not be checked.
 };
 
 Verdict verdict_of(const std::vector<DrillCheck>& checks);

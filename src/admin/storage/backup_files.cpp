@@ -9,6 +9,7 @@
 #include <ranges>
 
 #include "base/text_encoding.hpp"
+#include "keys/recovery_key.hpp"
 #include "node/config/paths.hpp"
 #include "node/stores/encrypted_node.hpp"
 #include "os/directories.hpp"
@@ -98,6 +99,19 @@ Result<void> BackupWriter::write(const std::string& name, std::string_view bytes
 
 Result<void> BackupWriter::copy(const std::string& from, const std::string& name) const {
   return convert_file(from, std::nullopt, fs::path(backup_) / (name + (key_ ? kEncryptedExtension : "")), key_);
+}
+
+Result<void> BackupWriter::seal(Secrets secrets, const std::string& certificate_file) const {
+  if (key_)
+    if (const auto service = TRY(encryption::load_wrapped_keys(keys_file_)).service; !service.password_file.empty())
+      secrets.password = TRY(read_small_file(service.password_file));
+  const std::string certificate = TRY(read_text_file(certificate_file));
+  if (!secrets.files.empty() || !secrets.password.empty()) {
+    const auto envelope = seal_secrets(secrets, certificate);
+    if (!envelope) return fail(envelope.error(), "{}: {}", certificate_file, envelope.error().text);
+    TRY(write_small_file(backup_ + "/" + kSealedKeysFile, *envelope, kSecretMode, false));
+  }
+  return write_small_file(backup_ + "/" + kRecoveryCertificateInBackup, certificate, kPublicMode, false);
 }
 
 Result<void> BackupWriter::finish() const {

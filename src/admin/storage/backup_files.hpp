@@ -4,6 +4,7 @@
 //
 //   files/…        configuration, certificates and revocation lists, by their paths in the node's directory
 //   keys/…         private keys and other secrets, by the same paths
+//   keys.sealed    or those secrets, encrypted for the recovery key (sealed_keys.hpp)
 //   sqlite/…       the databases of the console and the Fabric CA
 //   policy/…, audit-logs/…
 //   left-out.txt   a line `REASON TEXT` for each file that the backup lacks
@@ -14,6 +15,7 @@
 #include <functional>
 #include <span>
 
+#include "admin/storage/sealed_keys.hpp"
 #include "keys/encryption/key_ring.hpp"
 #include "node/config/node_config.hpp"
 
@@ -23,7 +25,7 @@ inline constexpr const char* kBackupParts[] = {"files", "keys", "sqlite", "polic
 
 struct LeftOutFile {
   enum class Reason : std::uint8_t {
-    secret,   // The backup is not encrypted. `text` is the path in the node's directory.
+    secret,   // The node has no key to encrypt it for. `text` is the path in the node's directory.
     outside,  // It is not in the node's directory. `text` is its path.
     failed,   // It is lost, unreadable or invalid. `text` says so.
   };
@@ -41,6 +43,8 @@ class BackupWriter {
   // `name` is a path within the backup.
   Result<void> write(const std::string& name, std::string_view bytes) const;
   Result<void> copy(const std::string& from, const std::string& name) const;
+  // Encrypts the secrets and the node's password for the certificate in this file.
+  Result<void> seal(Secrets secrets, const std::string& certificate_file) const;
   void leave_out(LeftOutFile::Reason reason, std::string text) { left_out_.push_back({reason, std::move(text)}); }
   const LeftOutFiles& left_out() const { return left_out_; }
   Result<void> finish() const;

@@ -2,20 +2,24 @@
 // Copyright the Hanse authors
 #include "admin/storage/backup_rotation.hpp"
 
+#include <algorithm>
 #include <random>
 #include <ranges>
 
 #include "admin/layout/local_node.hpp"
+#include "admin/process/stale_node.hpp"
 #include "admin/storage/backup_drill.hpp"
 #include "admin/storage/backup_files.hpp"
 #include "admin/storage/ledger_copies.hpp"
 #include "base/utc_time.hpp"
+#include "node/config/group_status.hpp"
 #include "node/config/paths.hpp"
 #include "node/stores/recovery/backup_series.hpp"
 #include "node/stores/store_directory.hpp"
 #include "os/directories.hpp"
 #include "os/file_lock.hpp"
 #include "os/files.hpp"
+#include "os/poll_until.hpp"
 
 namespace hanse::admin {
 namespace {
@@ -50,10 +54,25 @@ Result<void> drill_new_backup(const std::string& node_folder, const std::string&
                               const OnProgress& on_progress) {
   const ScratchDirectory ledgers(into), files(node_folder + "/backup.drill");
   files.clear();
-  const auto checks = TRY(drill_backup({.backup = backup, .into = into, .files_into = files.path()}, on_progress));
+  const auto checks = TRY(drill_backup(
+      {.backup = backup, .into = into, .files_into = files.path(), .skips_sealed_keys = true}, on_progress));
   const auto failed = std::ranges::find(checks, false, &DrillCheck::is_good);
   if (failed == checks.end()) return {};
   return fail(Code::corrupt, "{}: {}", failed->subject, failed->detail);
+}
+
+// A schedule's first backup is due when the node starts, before it has met its peers.
+Result<void> wait_until_current(const LocalNode& local) {
+  constexpr std::int64_t kWaitSecondsMax = 3'600;
+  const std::string text = TRY(read_small_file(local.folder + "/config.ini"));
+  const std::int64_t every_s = TRY(node::parse_backup_settings(text, local.folder)).every_s;
+  const auto is_current = [&](const node::GroupFolder& group) {
+    return group.status != node::GroupStatus::running || check_is_current(local, group.id).has_passed();
+  };
+  poll_until(
+      std::chrono::seconds(std::min(every_s, kWaitSecondsMax)),
+      [&] { return std::ranges::all_of(local.config.groups, is_current); }, std::chrono::seconds(1));
+  return {};
 }
 
 // Deletes the `surplus` backups, newest first in the list, except those with blocks that no remaining backup has. A
@@ -102,7 +121,9 @@ node::BackupSeries select_backups(const node::BackupSeries& series, EntryState s
 
 Result<RotatedBackup> rotate_backups(const std::string& node_folder, const std::string& directory, std::uint32_t keep,
                                      const BackupOptions& options, const Notify& notify) {
-  const auto config = TRY(load_single_node(node_folder)).config;
+  const LocalNode local = TRY(load_single_node(node_folder));
+  const node::NodeConfig& config = local.config;
+  if (options.is_scheduled) TRY(wait_until_current(local));
   const auto lock = TRY(lock_series(node_folder));
   node::BackupSeries series = TRY(node::list_backup_series(node_folder, directory));
   for (const node::SeriesEntry& entry : series)
@@ -113,7 +134,9 @@ Result<RotatedBackup> rotate_backups(const std::string& node_folder, const std::
   // The drill's directory is named like the next backup, so that it is cleaned up in the same way.
   const node::BackupSeries with_newest = TRY(node::list_backup_series(node_folder, directory));
   const std::string scratch = TRY(node::next_backup_path(node_folder, directory, with_newest, wall_clock_ms()));
-  const auto verified = drill_new_backup(node_folder, partial, scratch + node::kPartialBackup, options.on_progress);
+  auto verified = drill_new_backup(node_folder, partial, scratch + node::kPartialBackup, options.on_progress);
+  if (const Verdict& verdict = newest.report.verdict; verified && !verdict.has_passed())
+    verified = fail(Code::not_current, "{}", verdict.unchecked().front());
   const std::string published = verified ? path : path + node::kUnverifiedBackup;
   TRY(publish_path(partial, published));
   TRY(delete_surplus(config, select_backups(series, EntryState::unverified, 0), published, newest.deleted, notify));

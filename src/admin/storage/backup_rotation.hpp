@@ -15,9 +15,9 @@ struct RotatedBackup {
 };
 
 // Never deletes the last backup that has certain blocks of a group or channel, and warns of each such backup.
-// Deletes verified backups only after the new one has passed its drill. If it fails the drill, it is kept with the
-// extension .unverified until the next attempt has a result. Safe to repeat after an interruption.
-// Errors: in_use, corrupt (the drill failed), and those of back_up().
+// Deletes verified backups only after the new one has passed its drill. If it fails the drill or the node was stale, it
+// is kept with the extension .unverified until the next attempt has a result. Safe to repeat after an interruption.
+// Errors: in_use, corrupt (the drill failed), not_current, and those of back_up().
 Result<RotatedBackup> rotate_backups(const std::string& node_folder, const std::string& directory, std::uint32_t keep,
                                      const BackupOptions& options, const Notify& notify);
 

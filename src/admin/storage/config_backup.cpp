@@ -7,9 +7,11 @@
 #include <set>
 
 #include "admin/layout/policy_holders.hpp"
+#include "admin/storage/sealed_keys.hpp"
 #include "base/hex.hpp"
 #include "base/text_encoding.hpp"
 #include "keys/key_file.hpp"
+#include "keys/recovery_key.hpp"
 #include "net/tls/tls.hpp"
 #include "node/config/group_status.hpp"
 #include "node/config/paths.hpp"
@@ -151,7 +153,15 @@ Result<void> restore_missing_files(const fs::path& source, const std::function<f
   return {};
 }
 
-Result<void> check_node_keys(ConfigFile& facts, const std::string& source, const node::NodeConfig& config) {
+Result<void> check_node_keys(ConfigFile& facts, const std::string& backup, const std::string& source,
+                             const node::NodeConfig& config) {
+  const std::string advice =
+      node::path_exists(backup + "/" + kSealedKeysFile)
+          ? "The backup's keys are encrypted; add --recovery-key with the path of your recovery.key"
+          : fmt::format(
+                "The backup has no private keys. Copy the keys into {}, for example from keys/ in a backup made with "
+                "--with-keys, and run this command again",
+                config.folder);
   for (const node::GroupFolder& group : config.groups) {
     const std::string id = facts.text_or(group.id, "node", "");
     if (id.empty()) continue;
@@ -159,10 +169,7 @@ Result<void> check_node_keys(ConfigFile& facts, const std::string& source, const
       if (to_hex(TRY(load_key_file(group.key_file)).public_key) != id)
         return fail(Code::bad_config, "nothing was restored: {} is the key of another node", group.key_file);
     } else if (!node::path_exists(fs::path(source) / "keys/groups" / group.id / "node.key")) {
-      return fail(Code::bad_key,
-                  "nothing was restored: the backup has no private keys, and {} is missing. Copy the keys into {}, "
-                  "for example from keys/ in a backup made with --with-keys, and run this command again",
-                  group.key_file, config.folder);
+      return fail(Code::bad_key, "nothing was restored: {} is missing. {}", group.key_file, advice);
     }
   }
   return {};
@@ -190,6 +197,22 @@ fs::path target_in_node(const fs::path& name, const node::NodeConfig& config, co
   return config.folder / name;
 }
 
+// Returns the directory with the plaintext of files/ and keys/. A missing password file is restored first.
+Result<std::string> open_configuration(const std::string& backup, const std::string& folder,
+                                       const std::string& recovery_key_file, const ScratchDirectory& scratch) {
+  const Secrets secrets = TRY(open_backup_secrets(backup, recovery_key_file));
+  if (!secrets.password.empty() && !node::is_encrypted({.folder = folder})) {
+    const fs::path path = TRY(encryption::load_wrapped_keys(node::keys_file_in(backup))).service.password_file;
+    TRY(make_private_directory(path.parent_path()));
+    if (!node::entry_exists(path)) TRY(write_small_file(path, secrets.password, kSecretMode));
+  }
+  if (secrets.files.empty()) return open_backup_parts(backup, kConfigurationParts, folder, scratch);
+  scratch.clear();
+  TRY(unpack_backup(backup, kConfigurationParts, "", scratch.path()));
+  TRY(write_secret_files(secrets, scratch.path() + "/keys"));
+  return scratch.path();
+}
+
 void warn_of_left_out(const LeftOutFiles& left_out, const fs::path& folder, const Notify& notify) {
   for (const auto& [reason, text] : left_out)
     if (reason == LeftOutReason::failed) notify("warning: the backup is incomplete: " + text);
@@ -211,13 +234,17 @@ Result<std::string> back_up_configuration(const node::NodeConfig& config, bool w
   }
   files.add(folder / kCaInNode, kCaInNode);
   files.add_settings(folder / kCaInNode / "ca.ini", "ca", {"key"});
+  const bool seals_keys = node::entry_exists(folder / kRecoveryCertificateFile);
+  Secrets secrets;
   for (const auto& [name, path] : files.paths) {
     const auto saved = read_whole_file(path, kConfigurationFileSizeMax);
     if (!saved) writer.leave_out(LeftOutReason::failed, saved.error().text);
     else if (is_public_file(name, *saved)) TRY(writer.write("files/" + name, *saved));
     else if (with_keys || writer.is_encrypted()) TRY(writer.write("keys/" + name, *saved));
+    else if (seals_keys) secrets.files[name] = *saved;
     else writer.leave_out(LeftOutReason::secret, name);
   }
+  if (seals_keys) TRY(writer.seal(std::move(secrets), folder / kRecoveryCertificateFile));
   for (const std::string& path : files.outside) writer.leave_out(LeftOutReason::outside, path);
   return home.folder;
 }
@@ -226,19 +253,21 @@ bool lacks_configuration_of(const std::string& backup, const std::string& folder
   return !node::entry_exists(folder + "/config.ini") && node::path_exists(backup + "/files");
 }
 
-Result<void> restore_configuration(const std::string& backup, const std::string& folder, const Notify& notify) {
+Result<void> restore_configuration(const std::string& backup, const std::string& folder,
+                                   const std::string& recovery_key_file, const Notify& notify) {
   if (node::path_exists(folder + "/node0/config.ini"))
     return fail(Code::bad_request, "{} is the directory of a chain; give the directory of one node", folder);
   auto facts = TRY(node::verify_backup(backup));
   TRY(make_private_directory(folder));
   const auto lock = TRY(node::NodeLock::take(folder));
   const ScratchDirectory scratch(folder + "/restore.files");
-  const std::string source = TRY(open_backup_parts(backup, kConfigurationParts, folder, scratch));
+  const std::string source = TRY(open_configuration(backup, folder, recovery_key_file, scratch));
   const std::string text = TRY(read_small_file(source + "/files/config.ini"));
   std::error_code ignored;
   const auto config = TRY(node::parse_node_config(text, fs::absolute(folder, ignored).lexically_normal()));
-  TRY(check_node_keys(facts, source, config));
-  if (source != backup && !node::is_encrypted(config)) TRY(node::copy_keys_file(node::keys_file_in(backup), folder));
+  TRY(check_node_keys(facts, backup, source, config));
+  if (node::path_exists(node::keys_file_in(backup)) && !node::is_encrypted(config))
+    TRY(node::copy_keys_file(node::keys_file_in(backup), folder));
   std::set<std::string> present;
   for (const node::GroupFolder& group : config.groups)
     if (node::path_exists(group.data_folder)) present.insert(group.id);

@@ -4,6 +4,7 @@
 
 #include <fmt/ranges.h>
 
+#include <algorithm>
 #include <filesystem>
 
 #include "access/auth/audit/audit_files.hpp"
@@ -34,7 +35,8 @@ Result<void> back_up_rest(const node::NodeConfig& config, const std::string& to,
   BackupWriter writer = TRY(BackupWriter::open(config, to));
   const std::string home = TRY(back_up_configuration(config, with_keys, writer));
   out.parts.emplace_back("configuration");
-  if (with_keys || writer.is_encrypted()) out.parts.emplace_back("private keys");
+  if (std::ranges::count(writer.left_out(), LeftOutFile::Reason::secret, &LeftOutFile::reason) == 0)
+    out.parts.emplace_back("private keys");
   out.has_policy = TRY(back_up_policy(config, writer));
   out.audit_logs = TRY(back_up_audit_logs(config.folder, writer));
   if (TRY(back_up_console(config, writer))) out.parts.emplace_back("console data");
@@ -70,7 +72,7 @@ Result<BackupReport> back_up_process(const std::string& node_folder, const std::
   if (!is_running) lock.emplace(TRY(node::NodeLock::take(node_folder)));
   BackupReport written;
   for (const node::GroupFolder& group : config.groups)
-    if (is_running && !options.is_scheduled && group.status == node::GroupStatus::running)
+    if (is_running && group.status == node::GroupStatus::running)
       written.verdict.add(check_is_current({process_at(node_folder, Role::node), config}, group.id));
   const auto copy_rest = [&] { return back_up_rest(config, to, options.with_keys, written); };
   auto ledgers = TRY(node::back_up_node(config, to, is_running, copy_rest, options.on_progress));
@@ -248,7 +250,7 @@ Result<RestoreReport> restore_backup(const std::string& from, const std::string&
   // Otherwise a mistyped backup would be reported as a node without config.ini.
   if (node::path_exists(from) || !node::entry_exists(node_folder + "/config.ini")) TRY(check_is_one_backup(from));
   const bool lacks_configuration = options.group.empty() && lacks_configuration_of(from, node_folder);
-  if (lacks_configuration) TRY(restore_configuration(from, node_folder, notify));
+  if (lacks_configuration) TRY(restore_configuration(from, node_folder, options.recovery_key_file, notify));
   if (!node::entry_exists(node_folder) && node::path_exists(from + "/backup.ini") &&
       !node::path_exists(from + "/files"))
     return fail(

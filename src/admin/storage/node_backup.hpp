@@ -11,10 +11,9 @@
 namespace hanse::admin {
 
 struct BackupOptions {
-  bool with_keys = false;  // Includes private keys even if the backup is not encrypted.
+  bool with_keys = false;  // Includes the private keys of an unencrypted node in plaintext.
   OnProgress on_progress = {};
-  // A schedule accepts a stale node, which raises its own alert. Otherwise its retries would displace older backups.
-  bool is_scheduled = false;
+  bool is_scheduled = false;  // A rotation then gives a stale node time to catch up.
 };
 
 struct BackupReport {

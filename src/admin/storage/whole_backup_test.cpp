@@ -13,6 +13,7 @@
 #include "admin/storage/backup_rotation.hpp"
 #include "admin/storage/node_encryption.hpp"
 #include "admin/storage/storage_audit.hpp"
+#include "keys/recovery_key.hpp"
 #include "node/stores/recovery/backup_series.hpp"
 #include "protocol/genesis.hpp"
 #include "server/console/database.hpp"
@@ -59,8 +60,8 @@ class WholeBackup : public testing::Test {
     return rotate_backups(at(node), at("series"), keep, {}, notify_);
   }
   // Returns the failed checks, or the error.
-  std::string drill() const {
-    const auto checks = drill_backup({at("backup")});
+  std::string drill(const std::string& recovery_key_file = "") const {
+    const auto checks = drill_backup({.backup = at("backup"), .recovery_key_file = recovery_key_file});
     std::string failures = error_text_of(checks);
     for (const DrillCheck& check : checks.value_or(std::vector<DrillCheck>()))
       if (!check.is_good) failures += check.subject + ": " + check.detail + "\n";
@@ -134,8 +135,45 @@ TEST_F(WholeBackup, AFileThatWasDeletedFromAnIntactNodeStaysDeleted) {
   EXPECT_PRED_FORMAT2(IsSubstring, "Fabric CA was not restored", warnings_);
 }
 
-TEST_F(WholeBackup, APlainBackupHasNoKeysAndItsRestoreAsksForTheRightOnes) {
+TEST_F(WholeBackup, ByDefaultOnlyTheRecoveryKeyRestoresAnEmptyHost) {
   save(false);
+  EXPECT_FALSE(backup_contents().contains("PRIVATE KEY"));
+  lose_node();
+  EXPECT_EQ(verdict_of(drill_backup({at("backup")}).value()).name(), "incomplete");
+  EXPECT_PRED_FORMAT2(IsSubstring, "add --recovery-key", error_text_of(restore()));
+  chain_.write("other.key", create_recovery_key().value());
+  EXPECT_PRED_FORMAT2(IsSubstring, "does not open", drill(at("other.key")));
+  EXPECT_FALSE(restore_backup(at("backup"), at("node0"), {.recovery_key_file = at("other.key")}, notify_));
+  EXPECT_EQ(drill(at("recovery.key")), "");
+  restore_backup(at("backup"), at("node0"), {.recovery_key_file = at("recovery.key")}, notify_).value();
+  for (const std::string name : {"conf/tls.key", "conf/recovery.crt", "groups/group0/node.key"})
+    EXPECT_EQ(chain_.read("node0/" + name), chain_.read("lost/" + name)) << name;
+  EXPECT_FALSE(chain_.has("node0/restore.files"));
+}
+
+TEST_F(WholeBackup, TheRecoveryKeyAlsoRestoresALostPassword) {
+  chain_.write("password", "correct horse battery\n");
+  encryption_on({.folder = at("node0"), .plan = {{{.password_file = at("password")}}}}, notify_).value();
+  save(false);
+  EXPECT_FALSE(backup_contents().contains("correct horse"));
+  lose_node();
+  fs::remove(at("password"));
+  EXPECT_EQ(drill(at("recovery.key")), "");
+  restore_backup(at("backup"), at("node0"), {.recovery_key_file = at("recovery.key")}, notify_).value();
+  EXPECT_EQ(chain_.read("password"), "correct horse battery\n");
+}
+
+TEST(SealedKeys, NameNoFileOutsideTheNode) {
+  const x509::Identity recipient = create_recipient("recovery").value();
+  for (const char* name : {"../node.key", "/etc/node.key", "conf/../../node.key", ""})
+    EXPECT_FALSE(open_secrets(seal_secrets({{{name, "x"}}, ""}, recipient.certificate).value(), recipient.key)) << name;
+}
+
+TEST_F(WholeBackup, WithoutARecoveryKeyABackupFailsItsDrillAndItsRestoreAsksForTheRightKeys) {
+  fs::remove(at("node0/conf/recovery.crt"));
+  save(false);
+  EXPECT_PRED_FORMAT2(IsSubstring, "cannot restore a lost host", drill(at("recovery.key")));
+  EXPECT_EQ(error_text_of(rotate(1)), "") << "the schedule of a node from an earlier release continues";
   EXPECT_FALSE(backup_contents().contains("PRIVATE KEY"));
   lose_node();
   EXPECT_PRED_FORMAT2(IsSubstring, "node.key is missing", error_text_of(restore()));

@@ -12,6 +12,8 @@
 namespace hanse::cli {
 namespace {
 
+constexpr const char* kRecoveryKeyHelp = "your recovery.key, which decrypts the node's keys in the backup";
+
 std::string line_of(const std::string& name, std::string_view verb, std::uint64_t number, const Hash& block,
                     bool silent, bool waits_for_members) {
   std::string line = fmt::format("{}  {} through block {} ({:.18}…)", name, verb, number, to_hex0x(block));
@@ -81,8 +83,8 @@ Result<Answer> run_drill(const DrillRequest& request, Format format) {
   Answer answer{.verdict = verdict};
   JsonWriter json;
   json.begin_object().key("passed").boolean(verdict.has_passed()).key("checks").begin_array();
-  for (const auto& [subject, is_good, detail] : checks) {
-    answer.text += fmt::format("{:<6}  {}: {}\n", is_good ? "ok" : "FAILED", subject, detail);
+  for (const auto& [subject, is_good, detail, is_omitted] : checks) {
+    if (!is_omitted) answer.text += fmt::format("{:<6}  {}: {}\n", is_good ? "ok" : "FAILED", subject, detail);
     json.begin_object().key("subject").text(subject).key("passed").boolean(is_good);
     json.key("detail").text(detail).end_object();
   }
@@ -98,6 +100,7 @@ void add_drill(Commands& commands) {
       "hanse drill /mnt/backups/node0-monday", [request](Format format) { return run_drill(*request, format); });
   drill.add_option("BACKUP", request->backup, "backup directory written by `hanse backup`")->required();
   drill.add_option("--into", request->into, "use this new or empty directory, and keep the restored files");
+  drill.add_option("--recovery-key", request->recovery_key_file, kRecoveryKeyHelp)->type_name("FILE");
   drill.add_option("--encryption-file", request->keys_file,
                    "the node's current encryption.ini, if the password or key service has changed since the backup");
 }
@@ -134,13 +137,14 @@ void add_backup(Commands& commands) {
                   "add a numbered backup to TO, drill it, and keep only this many of the node's verified backups there")
       ->check(Range(1U, 100'000U));
   backup.add_flag("--with-keys", options->written.with_keys,
-                  "include private keys in plaintext; an encrypted node's backup always has them, encrypted");
+                  "include an unencrypted node's private keys in plaintext, instead of encrypted for the recovery key");
   Command& restored = commands.add(
       commands.root(), "restore", "restore a whole node, or the parts that it has lost, from a backup",
       "hanse restore /mnt/backups/node0-monday /tmp/chain/node0",
       [options](Format format) { return run_restore(options->backup, options->node, options->restore, format); });
   restored.add_option("FROM", options->backup, "backup directory written by `hanse backup`")->required();
   restored.add_option("DIR", options->node, "directory of a stopped node, or a new directory")->required();
+  restored.add_option("--recovery-key", options->restore.recovery_key_file, kRecoveryKeyHelp)->type_name("FILE");
   restored.add_option("--group", options->restore.group, "restore only this group, instead of all missing databases");
   add_risks(
       restored, options->restore.accepted,

@@ -96,7 +96,7 @@ void BackupSchedule::read_series() {
   for (const SeriesEntry& entry : series) {
     state_.has_partial |= entry.state == SeriesEntry::State::partial;
     if (entry.state != SeriesEntry::State::verified) continue;
-    state_.last_good_ms = entry.started_ms;
+    if (has_current_recovery_key(folder_, entry.path)) state_.last_good_ms = entry.started_ms;
     ++good_count_;
   }
   if (good_count_ == 0) metrics_.erase("backup_directory", state_.settings.directory);

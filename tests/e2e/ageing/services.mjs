@@ -76,7 +76,7 @@ function backups({ chain, clock }) {
     settle: () => until(`a backup is current on day ${clock.day}`, 600_000, () => listVerified().some(isCurrent)),
     async check() {
       await until('only the newest backups remain', 600_000, () => readdirSync(directory).length === kKeep);
-      chain.run('drill', join(directory, listVerified().at(-1)));
+      chain.run('drill', join(directory, listVerified().at(-1)), '--recovery-key', join(chain.dir, 'recovery.key'));
     },
   };
 }

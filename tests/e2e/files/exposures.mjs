@@ -9,7 +9,7 @@ import { kMarkers } from './steps.mjs';
 const kShared = ['project', 'library', 'artifacts', 'monitoring'];
 // Encrypted nodes, their backups and their archives are below encrypted/. CAs, organisations and services keep their own
 // keys, and `hanse channel new` creates its organisations' keys next to the nodes.
-const kKeysOfOthers = /\/(ca|sdk|clients|organizations|(rpc|gateway|executor)\d+)\/|^encrypted\/[^/]+\/governor\.pem$/;
+const kKeysOfOthers = /\/(ca|sdk|clients|organizations|(rpc|gateway|executor)\d+)\/|^encrypted\/[^/]+\/(governor\.pem|recovery\.key)$/;
 
 // A running node deletes files at any time.
 function unlessDeleted(read) {

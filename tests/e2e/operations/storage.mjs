@@ -64,7 +64,7 @@ export const storageProcedures = {
       await network.start(node);
       await eventually(`${node.dir} finishes no backup`, () => assert(/^[^,]+Z$/.test(String(readdirSync(directory))), String(readdirSync(directory))));
       const backup = join(directory, readdirSync(directory)[0]);
-      await network.run('drill', backup);
+      await network.run('drill', backup, '--recovery-key', join(node.owner.dir, 'recovery.key'));
       await network.crash(node);
       writeFileSync(node.configFile, config);
       node.deleteStore(group);

@@ -26,7 +26,7 @@ export class Node {
   get names() {
     return {
       './node0': `./${this.dir}`, 'node0/groups': `${this.dir}/groups`, './mychain/node0': `./${this.dir}`,
-      './mychain': `./${this.owner}`, '/mnt/backups/node0-monday': this.backup,
+      './mychain': `./${this.owner}`, '/mnt/backups/node0-monday': this.backup, './recovery.key': `./${this.owner}/recovery.key`,
     };
   }
   page(path, port = this.consolePort) { return get(`http://127.0.0.1:${port}${path}`); }

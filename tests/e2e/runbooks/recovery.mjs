@@ -53,16 +53,13 @@ export const restoreAWholeNode = {
   skipped: { 'hanse console': 'the node has no console users', 'hanse group join': 'the backup has every group' },
   async run(book, net) {
     const node = net.victim;
-    const names = { ...node.names, SAFE: 'safe' };
-    await backUp(net, node, '--with-keys');
-    await net.run(`rm -rf safe; mv ${node.backup} safe`);
     await backUp(net, node);
     await loseDatabases(net, [node]);
     const links = net.groups.map(group => net.path(node.dir, 'groups', group, 'governor.pem'))
       .filter(path => lstatSync(path, { throwIfNoEntry: false })?.isSymbolicLink()).map(path => [readlinkSync(path), path]);
     assert(links.length > 0, 'the node has no link to its organisation\'s key');
     net.delete(node.dir);
-    for (const step of [1, 2, 4]) await book.step(step, names);
+    for (const step of [2, 4]) await book.step(step, node.names);
     for (const [target, path] of links) symlinkSync(target, path); // This fails if the backup had the voting key.
   },
 };

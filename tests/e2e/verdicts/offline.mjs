@@ -13,7 +13,7 @@ const kDatabases = ['{node}/groups/trade/data', '{node}/groups/group0/data'];
 export const kRows = [
   { line: 'backup {node} {output}', files: [...kDatabases, '{node}/config.ini', '{node}/groups/trade/genesis'] },
   { line: 'backup {node} series --keep 1', files: [kDatabases[0]] },
-  { line: 'drill backup', files: ['backup', 'backup/backup.ini', 'backup/groups/trade/data', 'backup/SHA256SUMS'] },
+  { line: 'drill backup --recovery-key {chain}/recovery.key', files: ['{chain}/recovery.key', 'backup', 'backup/backup.ini', 'backup/groups/trade/data', 'backup/SHA256SUMS'] },
   { line: 'storage verify {node}', files: [...kDatabases, '{node}/groups/trade/genesis'] },
   { line: 'storage status {node}', files: [...kDatabases, '{node}/config.ini'] },
   { line: 'doctor {node} --skip health', files: [...kDatabases, '{node}/config.ini', '{node}/conf/ca.crt', '{node}/conf/access.ini', '{node}/audit'] },

@@ -132,9 +132,11 @@ const wholeNode = {
     run(`backup ${kNode} backups --keep 2 --with-keys`);
     run('chain stop whole');
   },
-  read: () => ({ passesDrill: json(`drill ${listBackups()[0]}`).passed, auditLog: json(`audit verify ${kNode}`) }),
+  read: () => ({ passesDrill: json(`drill ${listBackups()[1]}`).passed, auditLog: json(`audit verify ${kNode}`) }),
   async resume({ auditLog }) {
     const stored = listBackups();
+    const failed = json(`drill ${stored[0]}`, { status: 1 }).checks.filter(check => !check.passed);
+    assert.deepEqual(failed.map(check => check.subject), ['private keys'], 'the scheduled backup lacks only the keys');
     checkStaleFileIsRejected('access.ini');
     const lists = `${kNode}/conf/crl.pem`, current = read(lists);
     write(lists, read('old-conf/crl.pem'));

@@ -7,6 +7,7 @@
 
 #include "base/text_encoding.hpp"
 #include "base/utc_time.hpp"
+#include "keys/recovery_key.hpp"
 #include "node/config/paths.hpp"
 #include "node/stores/channel_stores.hpp"
 #include "node/stores/pending_operation.hpp"
@@ -73,6 +74,11 @@ Result<std::string> next_backup_path(const std::string& node_folder, const std::
   const std::string prefix = TRY(series_prefix(node_folder));
   const std::uint64_t number = series.empty() ? 1 : series.back().number + 1;
   return (fs::path(directory) / (prefix + series_entry_name(number, now_ms))).string();
+}
+
+bool has_current_recovery_key(const std::string& node_folder, const std::string& backup) {
+  const auto current = read_text_file(node_folder + "/" + kRecoveryCertificateFile);
+  return !current || read_text_file(backup + "/" + kRecoveryCertificateInBackup) == *current;
 }
 
 void remove_interrupted_series_copies(const std::string& node_folder) {

@@ -39,6 +39,9 @@ Result<BackupSeries> list_backup_series(const std::string& node_folder, const st
 Result<std::string> next_backup_path(const std::string& node_folder, const std::string& directory,
                                      const BackupSeries& series, std::int64_t now_ms);
 
+// Returns false if the node has a recovery certificate, and the backup's keys are not encrypted for it.
+bool has_current_recovery_key(const std::string& node_folder, const std::string& backup);
+
 // Removes what a killed backup of a series has left in the node's directory. Does nothing while a backup runs.
 void remove_interrupted_series_copies(const std::string& node_folder);
 

@@ -183,7 +183,7 @@ Result<SignedStatement> make_statement(const NodeConfig& config, const GroupFold
                                        const StatementRequest& request) {
   const auto stopped = TRY(open(config, group));
   const auto is_new = TRY(stopped->is_new_to_its_group());
-  if (is_new)
+  if (is_new && !request.trusts_blank_log)
     return fail(Code::bad_config, "{} contains no votes, but this node may have voted; run `hanse recover lost` on it",
                 group.data_folder);
   auto lost = TRY(parse_lost(stopped->config(), request));

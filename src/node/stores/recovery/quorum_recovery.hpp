@@ -33,6 +33,7 @@ struct StatementRequest {
   std::vector<std::string> lost;  // In the format of to_text(). Observers are not waited for.
   std::optional<View> view;       // The view in which others resume. If absent, this node chooses it.
   Risks accepted = {};            // data_loss: the members that lost their logs may be a quorum.
+  bool trusts_blank_log = false;  // The caller knows that a log without votes has not replaced a lost one.
 };
 Result<SignedStatement> make_statement(const NodeConfig& config, const GroupFolder& group,
                                        const StatementRequest& request);

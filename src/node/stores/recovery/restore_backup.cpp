@@ -79,13 +79,17 @@ std::optional<ordering::RestoredBackup> barrier_for(const ledger::LedgerView& vi
   return awaits_nothing && !options.accepted.has(Risk::absent_members) ? std::nullopt : std::optional(backup);
 }
 
+bool returns_silent(const std::string& group, const StorePlace& place, const RestoreOptions& options) {
+  return options.silent_groups.contains(group) || (!options.accepted.has(Risk::rollback) && can_fetch_again(place));
+}
+
 // Records when a node that has lost its latest votes may vote again.
 Result<BackedUpGroup> plan_voting(ledger::Ledger& ledger, const StorePlace& place, const RestoreOptions& options,
                                   BlockNumber awaited) {
   const auto view = ledger.view();
   BackedUpGroup out{place.genesis.config.group_id, view->head().number, view->head().header};
   TRY(keep_config(place, view->config()));
-  out.silent = !options.accepted.has(Risk::rollback) && can_fetch_again(place);
+  out.silent = returns_silent(out.id, place, options);
   const auto barrier = out.silent ? std::nullopt : barrier_for(*view, place, options, awaited);
   out.waits_for_members = barrier.has_value();
   if (out.silent || barrier) TRY(note_votes_lost(ledger, barrier));
@@ -100,8 +104,7 @@ Result<BlockNumber> check_history(const GroupFolder& group, const std::string& s
     return known_config({folder, own.genesis, own.key.public_key}).value_or(own.genesis.config);
   };
   const std::string& newer = known_at(saved).epoch > known_at(group.data_folder).epoch ? saved : group.data_folder;
-  const bool is_silent =
-      !options.accepted.has(Risk::rollback) && can_fetch_again({newer, own.genesis, own.key.public_key});
+  const bool is_silent = returns_silent(group.id, {newer, own.genesis, own.key.public_key}, options);
   return options.check_history(group, known_at(newer), is_silent);
 }
 

@@ -7,6 +7,8 @@
 // after a lost disk. Otherwise it waits for the blocks of all members (scheduling/ordering/restore_barrier.hpp).
 #pragma once
 
+#include <set>
+
 #include "node/stores/pending_operation.hpp"
 #include "node/stores/recovery/backup.hpp"
 #include "protocol/group_config.hpp"
@@ -23,6 +25,9 @@ struct RestoreOptions {
   OnProgress on_progress = {};
   std::string tikv_prefix = {};  // Chooses among several ledgers in TiKV when a journal is rebuilt.
   CheckHistory check_history = {};
+  // In these groups the node returns as after a lost disk, whichever members its backup knows of.
+  std::set<std::string> silent_groups = {};
+  std::string recovery_key_file = {};  // It opens the keys in the backup.
 };
 
 std::string accepted_risks(const RestoreOptions& options);  // As typed: " --accept rollback" and so on.
