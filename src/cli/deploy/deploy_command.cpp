@@ -13,6 +13,7 @@
 #include "cli/deploy/deploy_console.hpp"
 #include "cli/deploy/deploy_output.hpp"
 #include "cli/deploy/diagnosis_commands.hpp"
+#include "cli/deploy/rebuild_commands.hpp"
 #include "cli/parser/risks.hpp"
 #include "codec/json_writer.hpp"
 
@@ -189,6 +190,7 @@ void add_deploy(Commands& commands) {
                     "upgrade processes one at a time to the release in the deployment file, without losing quorum");
   add_deploy_change(commands, noun, deploy::Goal::rollback, "rollback",
                     "roll back upgraded processes to their previous release, one at a time");
+  add_deploy_rebuild(commands, noun);
   add_deploy_vote(commands, noun);
   add_deploy_logs(commands, noun);
   add_deploy_monitoring(commands, noun);

@@ -6,6 +6,9 @@ const sections = (page, ...anchors) => anchors.map(anchor => `${page}#${anchor}`
 export const kNotExecuted = {
   'It needs hosts with ssh and systemd. deploy.mjs tests its commands, but not from this text.': sections('runbooks/deployment.md',
     'hosts-are-down', 'a-database-is-damaged', 'an-api-key-has-leaked', 'the-directory-is-out-of-date', 'apply-would-undo-a-revocation'),
+  'It needs hosts with ssh and systemd. The stage `rebuild` of deploy.mjs executes it.': sections('runbooks/deployment.md',
+    'a-host-is-lost', 'a-member-has-lost-every-host', 'the-deployment-directory-is-lost'),
+  'It applies only to a node of an earlier release.': sections('backup-and-archive.md', 'the-recovery-key'),
   'It needs an exporter and its destination. export.mjs tests its commands, but not from this text.': sections('runbooks/export.md',
     'export-lag', 'stopped-exporter'),
   'It needs a Fabric channel. fabric.mjs tests its commands, but not from this text.': sections('runbooks/fabric.md',

@@ -21,6 +21,7 @@ const WORDS: Record<string, [english: string, chinese: string, tone?: string]> =
   'create_authority': ['create CA', '创建 CA'],
   'create_keys': ['create keys', '生成密钥'],
   'write_file': ['write file', '写入文件'],
+  'back_up': ['back up', '备份'],
   'create_identity': ['create identity', '创建身份'],
   'create_channel': ['create channel', '创建通道'],
   'join': ['join', '加入通道'],

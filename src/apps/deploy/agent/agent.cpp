@@ -18,6 +18,7 @@
 #include "apps/deploy/agent/line_stream.hpp"
 #include "apps/deploy/agent/node_queries.hpp"
 #include "apps/deploy/agent/observation.hpp"
+#include "apps/deploy/agent/rebuild.hpp"
 #include "apps/deploy/check/host_facts.hpp"
 #include "apps/deploy/check/port_probes.hpp"
 #include "apps/deploy/file/section.hpp"
@@ -44,8 +45,8 @@ class Agent {
     const auto response =
         dispatch<ObserveRequest, LockRequest, RevisionRequest, EnrolRequest, CertifyRequest, InstallRequest,
                  UninstallRequest, JoinRequest, CallRequest, ClockRequest, InspectRequest, ListenRequest, ProbeRequest,
-                 LogRequest, AddGroupRequest, RecipientRequest, SealKeyRequest, StoreKeyRequest, CommandRequest>(
-            line.substr(0, space), line.substr(space));
+                 LogRequest, AddGroupRequest, RecipientRequest, SealKeyRequest, StoreKeyRequest, CommandRequest,
+                 UploadRequest, RebuildRequest, RecoverRequest>(line.substr(0, space), line.substr(space));
     return response_line(response);
   }
 
@@ -182,6 +183,24 @@ class Agent {
     const x509::Identity recipient = std::exchange(recipient_, {});
     TRY(change_as_owner(directory, kTaskSeconds, [&] { return store_node_key(directory, request, recipient); }));
     return Done();
+  }
+
+  Result<Done> handle(const UploadRequest& request) {
+    TRY(check_may_change(request.process));
+    TRY(create_process_directory(layout_, request.process));
+    TRY(store_upload(layout_.directory(request.process), request));
+    return Done();
+  }
+
+  Result<Done> handle(const RebuildRequest& request) {
+    TRY(check_may_change(request.process));
+    TRY(create_process_directory(layout_, request.process));
+    return prepare_rebuild(layout_.directory(request.process), request, std::exchange(recipient_, {}).key);
+  }
+
+  Result<RecoveryReply> handle(const RecoverRequest& request) {
+    TRY(check_may_change(request.process));
+    return run_recovery_step(layout_, request);
   }
 
   Result<Text> handle(const CallRequest& request) {

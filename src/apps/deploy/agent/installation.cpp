@@ -9,6 +9,7 @@
 #include "admin/process/process_control.hpp"
 #include "apps/deploy/agent/key_protection.hpp"
 #include "apps/deploy/agent/observation.hpp"
+#include "apps/deploy/agent/rebuild.hpp"
 #include "apps/deploy/agent/reload_check.hpp"
 #include "apps/deploy/agent/systemd.hpp"
 #include "apps/deploy/file/deployment.hpp"
@@ -225,6 +226,7 @@ class Installation {
     is_activated_ = true;
     if (restarts_) {
       TRY(unit_.stop());
+      if (node::entry_exists(directory_ + "/" + kRebuildFile)) note_ = TRY(finish_rebuild(directory_));
       TRY(change_stopped_process());
       for (const std::string& process : request_.displaced) TRY(Unit(layout_, process).stop());
       TRY(unit_.start());

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// Copies a node's consensus key to its standby's host. The standby's agent generates a P-256 key that it never stores,
-// and the node's agent encrypts for that key, as CMS AuthEnvelopedData (RFC 5083) with ECDH and AES-256-GCM. The
-// operator's machine relays only the certificate and the envelope. It is trusted to relay the right certificate, as it
-// is trusted with a login on both hosts.
+// Copies a node's consensus key to another host. The receiving agent generates a key that it never stores, and the
+// sender encrypts for that key (keys/recovery_key.hpp). Between the hosts of a pair, the operator's machine relays only
+// the certificate and the envelope. It is trusted to relay the right certificate, as it is trusted with a login on
+// both.
 //
 // Call seal_node_key() and store_node_key() through run_as_owner().
 #pragma once

@@ -5,6 +5,7 @@
 
 #include "apps/deploy/agent/installation.hpp"
 #include "apps/deploy/agent/json_codec.hpp"
+#include "apps/deploy/agent/rebuild_messages.hpp"
 #include "base/hex.hpp"
 #include "crypto/suite.hpp"
 
@@ -45,6 +46,13 @@ DEPLOY_MESSAGE(AddGroupRequest, process, genesis, key_group)
 DEPLOY_MESSAGE(RecipientRequest, process)
 DEPLOY_MESSAGE(SealKeyRequest, process, group, recipient)
 DEPLOY_MESSAGE(StoreKeyRequest, process, group, node_id, envelope, key_uri, encryption)
+DEPLOY_MESSAGE(UploadRequest, process, name, offset, data)
+DEPLOY_MESSAGE(RebuildRequest, process, node_ids, copies_standby, rolled_back_groups, backup_directory, secrets, files,
+               encryption)
+DEPLOY_MESSAGE(RecoveryReply, lost, statement, view)
+DEPLOY_MESSAGE(RecoverRequest, process, group, lost, statements, view, accepts_data_loss)
+DEPLOY_FIELDS(GroupRecovery, lost, statements, view)
+DEPLOY_MESSAGE(RecoveryFile, groups)
 DEPLOY_MESSAGE(CallRequest, process, method, params)
 DEPLOY_MESSAGE(PendingChange, target, files, absent_files, unit, was_running, restarts, invocation, ready_paths,
                takes_over, was_enabled, ran_outside_unit)

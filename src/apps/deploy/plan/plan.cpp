@@ -8,10 +8,12 @@
 
 #include "admin/pki/clock_check.hpp"
 #include "apps/deploy/agent/group_start.hpp"
+#include "apps/deploy/agent/rebuild_messages.hpp"
 #include "apps/deploy/plan/availability.hpp"
 #include "apps/deploy/plan/releases.hpp"
 #include "apps/deploy/plan/revisions.hpp"
 #include "apps/deploy/plan/steps/authority_steps.hpp"
+#include "apps/deploy/plan/steps/backup_steps.hpp"
 #include "apps/deploy/plan/steps/chain_steps.hpp"
 #include "apps/deploy/plan/steps/fabric_steps.hpp"
 #include "apps/deploy/plan/steps/group_steps.hpp"
@@ -142,6 +144,7 @@ Plan make_plan(const Deployment& deployment, const LocalState& local, const Obse
   note_single_points_of_failure(context, plan);
   check_clocks(context, plan);
   check_authority_dates(context, plan);
+  plan_backups(context, plan);
   drop_unsafe_fallbacks(plan);
   std::ranges::stable_sort(plan.steps, {}, &Step::action);
   plan.digest = digest_of(context, plan.steps);
@@ -163,7 +166,8 @@ ObserveRequest observe_request(const Deployment& deployment, const Host& host) {
     }
     if (!process.runs_groups()) continue;
     query.checks_encryption = process.encryption.is_set();
-    query.files.insert(query.files.end(), {kTrustFile, kRevocationFile, kSiteRevocationFile, kPolicyFile});
+    query.files.insert(query.files.end(),
+                       {kTrustFile, kRevocationFile, kSiteRevocationFile, kPolicyFile, kRebuildFile});
     for (const admin::GroupPlan& group : deployment.chain.groups) {
       query.groups.push_back(group.id);
       query.files.push_back(genesis_file(group.id));
@@ -177,10 +181,19 @@ ObserveRequest observe_request(const Deployment& deployment, const Host& host) {
 }
 
 std::string_view name_of(Action action) {
-  constexpr std::array<std::string_view, 13> kNames{"upload",      "create_authority", "create_identity",
-                                                    "create_keys", "write_file",       "start",
-                                                    "reload",      "create_channel",   "join",
-                                                    "vote",        "restart",          "stop",
+  constexpr std::array<std::string_view, 14> kNames{"upload",
+                                                    "create_authority",
+                                                    "create_identity",
+                                                    "create_keys",
+                                                    "write_file",
+                                                    "back_up",
+                                                    "start",
+                                                    "reload",
+                                                    "create_channel",
+                                                    "join",
+                                                    "vote",
+                                                    "restart",
+                                                    "stop",
                                                     "revoke"};
   return kNames.at(std::to_underlying(action));
 }

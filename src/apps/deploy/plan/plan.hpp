@@ -7,6 +7,7 @@
 
 #include "admin/chain/invitation.hpp"
 #include "admin/chain/node_request.hpp"
+#include "admin/storage/backup_summary.hpp"
 #include "apps/deploy/agent/messages.hpp"
 #include "apps/deploy/file/deployment.hpp"
 
@@ -45,6 +46,11 @@ struct LocalState {
   std::vector<std::string> history;                         // see admin/layout/deployment_directory.hpp
   std::map<std::string, std::string> predecessors;  // the certificates of the CAs that ca/ has replaced, by name
   std::map<std::string, FormerAuthorities> former_authorities;  // by other organisation
+
+  // These are described in steps/backup_steps.hpp.
+  std::string recovery_certificate;
+  std::map<std::string, std::map<std::string, std::string>> sealed_keys;  // the node IDs, by node and group
+  std::map<std::string, admin::BackupSummary> backups;                    // the newest, by node
 };
 
 struct HostObservation {
@@ -78,6 +84,7 @@ enum class Action : std::uint8_t {
   create_identity,
   create_keys,
   write_file,
+  back_up,
   start,
   reload,
   create_channel,
@@ -108,7 +115,8 @@ struct Step {
   std::string witness = {};                // a node on another host that must confirm what a vote is about
   std::vector<std::string> proposal = {};  // the arguments of `hanse proposal new`
   std::vector<std::string> revoked_names = {};
-  std::map<std::string, std::string> node_ids = {};  // by group, the keys that a standby needs
+  std::map<std::string, std::string> node_ids = {};  // by group, the keys to copy
+  bool restores = false;                             // The host restores a backup first, which may take hours.
   bool runs_alone = false;                           // It closes sessions, so other hosts must not run one meanwhile.
 };
 

@@ -60,7 +60,7 @@ TEST_F(DeployedChain, OnlyReloadsForADenyList) {
 TEST_F(DeployedChain, RenewsACertificateOnlyInItsLastDays) {
   constexpr std::int64_t kDayMs = 86'400'000;
   options.now_ms += 759 * kDayMs;
-  EXPECT_TRUE(plan().steps.empty());
+  EXPECT_TRUE(apply().empty());
   options.now_ms += 2 * kDayMs;
   EXPECT_EQ(plan().steps.at(0).action, Action::reload);
   EXPECT_EQ(plan().steps.at(0).certificates.size(), 1u);

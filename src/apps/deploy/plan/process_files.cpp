@@ -18,6 +18,7 @@
 #include "base/utc_time.hpp"
 #include "crypto/x509/x509_revocation.hpp"
 #include "crypto/x509/x509_server.hpp"
+#include "keys/recovery_key.hpp"
 #include "node/config/config_edit.hpp"
 #include "node/config/key_traits.hpp"
 
@@ -62,6 +63,8 @@ void add_chain_files(const Context& context, const Process& node, const admin::I
     if (settings_in(files.at(kConfigFile)).contains("groups." + genesis.config.group_id))
       files[genesis_file(genesis.config.group_id)] = genesis.to_text();
   files[kTrustFile] = chain.authorities;
+  if (const std::string& certificate = context.local.recovery_certificate; !certificate.empty())
+    files[kRecoveryCertificateFile] = certificate;
   if (!chain.revocation_lists.empty()) files[kRevocationFile] = chain.revocation_lists;
   if (std::string lists = site_revocation_lists(context, node); !lists.empty())
     files[kSiteRevocationFile] = std::move(lists);

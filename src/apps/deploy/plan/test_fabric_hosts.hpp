@@ -47,7 +47,8 @@ class TestFabricHosts : public TestHosts {
     std::vector<std::string> taken;
     for (Plan next = plan(); next.errors.empty() && !next_steps(next).empty() && taken.size() < 100; next = plan())
       for (const Step* step : next_steps(next)) {
-        taken.push_back(fmt::format("{} {}", step->process, name_of(step->action)));
+        if (step->action != Action::back_up)
+          taken.push_back(fmt::format("{} {}", step->process, name_of(step->action)));
         run_any(*step);
       }
     return taken;

@@ -16,6 +16,7 @@
 #include "base/hex.hpp"
 #include "base/temporary_folder.hpp"
 #include "base/utc_time.hpp"
+#include "keys/recovery_key.hpp"
 #include "node/revocation/revocation_record.hpp"
 
 namespace hanse::deploy {
@@ -27,6 +28,7 @@ class TestHosts {
     authority_ = admin::load_organisation(directory_).value().authority;
     local.authorities[kOrganisationCa] = authority_.certificate;
     local.archives = {{"old.tar.gz", std::string(64, 'a')}, {"new.tar.gz", std::string(64, 'b')}};
+    local.recovery_certificate = create_recipient("recovery").value().certificate;
     options.now_ms = wall_clock_ms();
   }
 
@@ -54,13 +56,14 @@ class TestHosts {
     return make_plan(deployment, local, hosts, options);
   }
 
-  // Runs steps until none can run, and returns "PROCESS ACTION" for each.
+  // Runs steps until none can run, and returns "PROCESS ACTION" for each, except for backups.
   virtual std::vector<std::string> apply() {
     std::vector<std::string> taken;
     for (Plan next = plan(); next.errors.empty() && !next_steps(next).empty() && taken.size() < 100; next = plan())
       for (const Step* step : next_steps(next)) {
-        taken.push_back(step->action == Action::vote ? step->summary
-                                                     : fmt::format("{} {}", step->process, name_of(step->action)));
+        if (step->action != Action::back_up)
+          taken.push_back(step->action == Action::vote ? step->summary
+                                                       : fmt::format("{} {}", step->process, name_of(step->action)));
         if (step->action >= Action::start) record_history(next);
         run(*step);
       }
@@ -106,6 +109,8 @@ class TestHosts {
       hosts[step.host].has_agent = true;
       hosts[step.host].state.agent_level = kAgentLevel;
       hosts[step.host].state.releases[release_id_of(local.archives.at(step.path))] = {version, kProtocol};
+    } else if (step.action == Action::back_up) {
+      back_up(step);
     } else if (step.action == Action::create_authority) {
       replace_authority();
     } else if (!step.node_ids.empty()) {
@@ -123,6 +128,17 @@ class TestHosts {
     } else {
       install(step);
     }
+  }
+
+  void back_up(const Step& step) {
+    const std::string& node = deployment.find_process(step.process)->node;
+    for (const auto& [name, node_id] : step.node_ids) local.sealed_keys[node][name] = node_id;
+    if (step.path.empty()) return;
+    admin::BackupSummary& backup = local.backups[node];
+    backup = {step.path, options.now_ms + hosts[step.host].clock_ahead_ms.value_or(0), {}, local.recovery_certificate};
+    for (const auto& [name, one] : state(step.process).groups) backup.ledgers[name] = one.node_id;
+    for (const auto& [name, channel] : state(step.process).channels)
+      backup.ledgers.insert({{"peer/" + name, ""}, {"orderer/" + name, ""}});
   }
 
   void replace_authority() {

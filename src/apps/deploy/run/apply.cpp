@@ -83,6 +83,7 @@ class Run {
 
   // Returns nothing while it is worth waiting for processes to become ready.
   std::optional<Outcome> settled_outcome() const {
+    if (!options_.waits_until_ready) return Outcome::waiting;
     const bool has_changed_processes =
         std::ranges::any_of(runs_, [](const auto& run) { return run.first.first >= Action::start; });
     const auto waited = Clock::now() - changed_at_;

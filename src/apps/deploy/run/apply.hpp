@@ -24,6 +24,7 @@ struct ApplyOptions {
   Risks accepted = {};
   std::string expected_plan;                              // If set, nothing is done unless the plan has this digest.
   std::vector<std::string> lifted = {}, superseded = {};  // as in PlanOptions
+  bool waits_until_ready = true;                          // If false, the outcome is `waiting` once no step can run.
 };
 
 enum class Outcome : std::uint8_t {

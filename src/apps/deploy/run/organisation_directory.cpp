@@ -17,6 +17,7 @@
 #include "apps/deploy/plan/steps/group_steps.hpp"
 #include "apps/deploy/run/fabric_files.hpp"
 #include "apps/deploy/run/release_signature.hpp"
+#include "apps/deploy/run/saved_backups.hpp"
 #include "apps/deploy/run/site_authorities.hpp"
 #include "base/lower_case.hpp"
 #include "base/text_encoding.hpp"
@@ -196,6 +197,7 @@ Result<LocalState> load_local_state(const Deployment& deployment, std::map<std::
   TRY(load_predecessors(deployment, local));
   TRY(load_exchanged_files(deployment, local));
   TRY(load_fabric_files(deployment, local));
+  TRY(load_saved_backups(deployment, local));
   return local;
 }
 

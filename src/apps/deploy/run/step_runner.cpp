@@ -16,10 +16,12 @@
 #include "apps/deploy/run/fabric_files.hpp"
 #include "apps/deploy/run/organisation_directory.hpp"
 #include "apps/deploy/run/remote_group.hpp"
+#include "apps/deploy/run/saved_backups.hpp"
 #include "apps/deploy/run/site_authorities.hpp"
 #include "base/hex.hpp"
 #include "base/utc_time.hpp"
 #include "client/requests/accepting_client.hpp"
+#include "keys/recovery_key.hpp"
 #include "node/journal/folder_writer.hpp"
 #include "os/files.hpp"
 
@@ -61,7 +63,10 @@ Result<std::string> StepRunner::run(const Step& step, const LocalState& local) {
   switch (step.action) {
     case Action::upload:
       return upload(step, local);
+    case Action::back_up:
+      return save_backup(deployment_, fleet_, step, local);
     case Action::create_authority:
+      if (step.path == kRecoveryKeyFile) return save_recovery_key(deployment_);
       return step.path == kOrganisationCa ? replace_authority() : create_authority(step, local);
     case Action::create_identity:
       return create_identity(deployment_, step, std::bind_front(&StepRunner::issue, this));
@@ -127,22 +132,34 @@ Result<std::string> StepRunner::replace_authority() {
   return "back up ca/, and give your clients sdk/ca.crt, which has both CAs";
 }
 
-Result<std::string> StepRunner::transfer_keys(const Step& step) const {
-  const Process& standby = *deployment_.find_process(step.process);
-  Connection* receiver = TRY(fleet_.agent(step.host));
-  Connection* sender = TRY(fleet_.agent(deployment_.find_process(standby.node)->host));
-  for (const auto& [group, id] : step.node_ids) {
-    const AddedGroup* added = deployment_.find_added_group(group);
+Result<std::string> seal_key_of(const Fleet& fleet, const Process& sender, const std::string& group,
+                                const std::string& recipient) {
+  return TRY(TRY(fleet.agent(sender.host))->call(SealKeyRequest{sender.name, group, recipient})).text;
+}
+
+Result<void> deliver_keys(const Deployment& deployment, Connection& agent, const Process& receiver,
+                          const std::map<std::string, std::string>& node_ids, const SealKey& seal) {
+  for (const auto& [group, id] : node_ids) {
+    const AddedGroup* added = deployment.find_added_group(group);
     const Suite suite = added != nullptr
                             ? added->suite
-                            : std::ranges::find(deployment_.chain.groups, group, &admin::GroupPlan::id)->suite;
-    StoreKeyRequest request{standby.name, group, id, "", key_uri_for(standby, suite), standby.encryption};
+                            : std::ranges::find(deployment.chain.groups, group, &admin::GroupPlan::id)->suite;
+    StoreKeyRequest request{receiver.name, group, id, "", key_uri_for(receiver, suite), receiver.encryption};
     if (request.key_uri.empty()) {
-      const Text recipient = TRY(receiver->call(RecipientRequest{standby.name}));
-      request.envelope = TRY(sender->call(SealKeyRequest{standby.node, group, recipient.text})).text;
+      const Text recipient = TRY(agent.call(RecipientRequest{receiver.name}));
+      request.envelope = TRY(seal(group, recipient.text));
     }
-    TRY(receiver->call(request));
+    TRY(agent.call(request));
   }
+  return {};
+}
+
+Result<std::string> StepRunner::transfer_keys(const Step& step) const {
+  const Process& standby = *deployment_.find_process(step.process);
+  const auto seal = [&](const std::string& group, const std::string& recipient) {
+    return seal_key_of(fleet_, *deployment_.find_process(standby.node), group, recipient);
+  };
+  TRY(deliver_keys(deployment_, *TRY(fleet_.agent(step.host)), standby, step.node_ids, seal));
   return "";
 }
 
@@ -213,7 +230,7 @@ Result<std::string> StepRunner::install(const Step& step, const LocalState& loca
   for (InstallRequest& companion : request.companions)
     TRY(add_certificates(*agent, local, deployment_.find_process(companion.process)->certificates, companion));
   // The agent may stop the process and wait for it twice: once for the change, and once for the rollback.
-  const std::chrono::seconds encrypting(request.encryption.is_set() ? kEncryptionSecondsMax : 0);
+  const std::chrono::seconds encrypting(request.encryption.is_set() || step.restores ? kEncryptionSecondsMax : 0);
   return TRY(agent->call(request, 2 * std::chrono::seconds(request.ready_seconds + 150) + encrypting)).note;
 }
 

@@ -8,6 +8,15 @@
 
 namespace hanse::deploy {
 
+// Returns the node's key in a group, encrypted for the recipient's certificate.
+using SealKey = std::function<Result<std::string>(const std::string& group, const std::string& recipient)>;
+// Does that with the key on the sender's host.
+Result<std::string> seal_key_of(const Fleet& fleet, const Process& sender, const std::string& group,
+                                const std::string& recipient);
+// Stores the keys with these IDs, by group, in the receiver's directory. A key that is in a device is only linked.
+Result<void> deliver_keys(const Deployment& deployment, Connection& agent, const Process& receiver,
+                          const std::map<std::string, std::string>& node_ids, const SealKey& seal);
+
 class StepRunner {
  public:
   // All arguments must outlive the runner.

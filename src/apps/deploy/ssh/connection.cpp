@@ -115,6 +115,11 @@ Result<std::string> Connection::exchange(std::string_view name, const std::strin
   return std::unexpected(*broken_);
 }
 
+Result<std::unique_ptr<SshSession>> start_script(const Deployment& deployment, const Host& host,
+                                                 const std::string& script) {
+  return SshSession::start({host.ssh, deployment.ssh_config}, script_variables(host) + script);
+}
+
 Result<void> upload_release(const Deployment& deployment, const Host& host, const Archive& archive,
                             bool provides_agent) {
   const std::string script =

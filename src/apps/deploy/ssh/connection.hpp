@@ -40,6 +40,10 @@ class Connection {
   std::jthread heartbeat_;
 };
 
+// Runs a shell script that has the variables install, data, sudo and user. `user` is empty for system units.
+Result<std::unique_ptr<SshSession>> start_script(const Deployment& deployment, const Host& host,
+                                                 const std::string& script);
+
 struct Archive {
   std::string file, sha256;
 };

@@ -47,10 +47,9 @@ const StoredRequest* plan_enrolment(const Context& context, const Process& node,
     if (!has_requested_keys(context, node, stored->second.request))
       block_process(
           node.name,
-          fmt::format(
-              "{0} on {1} does not have the consensus key that it was created with. Mount or restore its directory. To "
-              "replace the node, set its role to removed and add a node with another name",
-              node.name, node.host),
+          fmt::format("{0} on {1} does not have the consensus key that it was created with. If its volume is not "
+                      "mounted, mount it. If its directory is lost, run `hanse deploy rebuild --host {1}`",
+                      node.name, node.host),
           plan);
     if (is_current(stored->second.request, node, context.local.draft)) return &stored->second;
   }
