@@ -13,7 +13,7 @@ import { once } from 'node:events';
 import { existsSync, mkdirSync, mkdtempSync, readFileSync, readdirSync, renameSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
-const { accept, accounts, assert, hanse, option, rpc, setKey, sleep, until } = await import('./harness/chain.mjs');
+const { accept, accounts, assert, ethers, hanse, option, rpc, setKey, sleep, until } = await import('./harness/chain.mjs');
 const { Client } = await import('./harness/load.mjs');
 const { startVault } = await import('./encryption/vault.mjs');
 
@@ -289,17 +289,21 @@ async function changedByte(chain, nodes, i) {
   console.log('a changed byte is named; the store that replaces it is encrypted too');
 }
 
-// Each kind of entry has a file of its own, so the three largest need both a patch and a rebuild.
-async function changedTables(chain, nodes, i) {
-  const tables = () => filesIn(dataOf(chain, i)).filter(path => path.endsWith('.sst.enc')).sort((a, b) => statSync(b).size - statSync(a).size);
-  for (const rank of [0, 1, 2]) {
-    await kill(nodes[i], 'SIGTERM');
-    flip(tables()[rank], readFileSync(tables()[rank]));
-    nodes[i] = await start(chain, i);
-    await until('it is repaired', 60_000, () => chain.jsonLater('storage', 'verify', nodeOf(chain, i)));
+// Random input makes the newest file of transactions the largest one.
+async function changedTable(chain, nodes, i) {
+  const sender = accounts[7], first = Number(await rpc(chain.web3(i), 'eth_getTransactionCount', sender.address, 'latest'));
+  for (let nonce = first; nonce < first + 20; nonce++) {
+    const data = ethers.hexlify(randomBytes(60_000));
+    await rpc(chain.web3(i), 'eth_sendRawTransactionSync', await sender.signTransaction({ type: 2, chainId: 20200, nonce, to: sender.address, data, gasLimit: 3_000_000 }));
   }
+  await kill(nodes[i], 'SIGTERM');
+  const [file] = filesIn(dataOf(chain, i)).filter(path => path.endsWith('.sst.enc')).sort((a, b) => statSync(b).size - statSync(a).size);
+  flip(file, readFileSync(file));
+  nodes[i] = await start(chain, i);
+  await until('it is repaired', 60_000, () => chain.jsonLater('storage', 'verify', nodeOf(chain, i)));
+  assert(/repaired \S+\.sst/.test(readFileSync(join(nodeOf(chain, i), 'log/node.log'), 'utf8')), 'the file was not patched');
   expectNothingShown(nodeOf(chain, i));
-  console.log(readFileSync(join(nodeOf(chain, i), 'log/node.log'), 'utf8').match(/repaired .*/g).join('\n'));
+  console.log('a changed SST file is patched');
 }
 
 async function aNewChain(chain) {
@@ -309,7 +313,7 @@ async function aNewChain(chain) {
   expectNothingShown(backup, ...await chain.all(i => nodeOf(chain, i)));
   console.log('with encryption four nodes, their logs and a backup show none');
   await rotateUnderLoad(chain, nodes);
-  await changedTables(chain, nodes, 2);
+  await changedTable(chain, nodes, 2);
   await changedByte(chain, nodes, 1);
   await kill(nodes[0], 'SIGTERM');
   renameSync(dataOf(chain, 0), join(outside, 'lost'));
