@@ -32,6 +32,7 @@ Result<void> Gateway::set_lists(const std::vector<std::string>& allow, const std
   roster_->set_lists(std::move(lists));
   return {};
 }
+Result<void> Gateway::set_peers(const std::vector<std::string>& addresses) { return roster_->set_peers(addresses); }
 Result<void> Gateway::reload_certificates() { return roster_->reload_certificates(); }
 std::vector<Neighbour> Gateway::neighbours() const { return roster_->neighbours(); }
 Outlook Gateway::outlook(const std::string& group_id) const { return roster_->outlook(group_id); }

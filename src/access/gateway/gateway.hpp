@@ -93,6 +93,9 @@ class PeerNetwork {
   // Takes the place of `allow` and `deny` at once, and ends the sessions that they do not let in any more. Errors: bad_config,
   // and the lists stay as they were.
   virtual Result<void> set_lists(const std::vector<std::string>& allow, const std::vector<std::string>& deny) = 0;
+  // Dials these addresses from now on, instead of the earlier ones. Open sessions continue. Errors: bad_config, and
+  // nothing changes.
+  virtual Result<void> set_peers(const std::vector<std::string>& addresses) = 0;
   // Reads the PEM files of the configuration again. Sessions go on with the certificate that they began with; those end
   // at once whose peer the new authorities and revocation lists do not admit. Errors: those of read_next_tls(); then
   // all stays as it was.
@@ -123,6 +126,7 @@ class Gateway final : public PeerNetwork {
   void broadcast(const std::string& group_id, std::shared_ptr<const Bytes> message) override;
   void send_to_process(const Hash& process, std::shared_ptr<const Bytes> message) override;
   Result<void> set_lists(const std::vector<std::string>& allow, const std::vector<std::string>& deny) override;
+  Result<void> set_peers(const std::vector<std::string>& addresses) override;
   Result<void> reload_certificates() override;
   std::vector<Neighbour> neighbours() const override;
   Outlook outlook(const std::string& group_id) const override;

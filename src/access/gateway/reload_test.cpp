@@ -51,6 +51,20 @@ TEST(GatewayReload, ARenewedCertificateLeavesTheOpenSessionAsItIs) {
   EXPECT_TRUE(two.a.gateway->outlook("group0").two_processes.empty());
 }
 
+TEST(GatewayReload, ANewPeerIsDialledAndTheSessionOfAFormerOneStays) {
+  Connected two;
+  TestNode c("c");
+  two.shared.issue("c");
+  c.join("group0");
+  make_members({&two.a, &two.b, &c});
+  ASSERT_TRUE(c.start(two.shared, {}));
+  EXPECT_FALSE(two.b.gateway->set_peers({c.address(), "no port"}));
+  ASSERT_TRUE(two.b.gateway->set_peers({c.address()}));
+  EXPECT_TRUE(c.wait_for_peers(1)) << two.b.log_text();
+  EXPECT_TRUE(two.talk("the session continues"));
+  EXPECT_EQ(two.a.inboxes["group0"].peer_events, std::vector{true});
+}
+
 TEST(GatewayReload, AnAuthorityIsReplacedNodeByNode) {
   Connected two;
   two.shared.trust_both("both.crt");

@@ -58,7 +58,6 @@ Result<std::unique_ptr<Roster>> Roster::start(GatewayConfig config, NodeIdentity
   local.lists = std::make_shared<const AccessLists>(std::move(lists));
   for (GroupMembership& group : groups) TRY(roster->list_group(std::move(group), 0));
   if (local.config.chain_id.size() > 255) return fail(Code::bad_config, "the chain ID is longer than 255 bytes");
-  TRY(roster->read_targets());
   local.warn_if_refused(*tls);
 
   roster->link_config_.body_bytes_max = local.config.frame_bytes_max;
@@ -70,6 +69,7 @@ Result<std::unique_ptr<Roster>> Roster::start(GatewayConfig config, NodeIdentity
                                                      if (!link) return roster->note_failed_link(link.error());
                                                      roster->begin_session(std::move(*link), {});
                                                    }));
+  TRY(roster->set_peers(local.config.peers));
   roster->home().post([roster = roster.get()] { roster->tick(); });
   return roster;
 }
@@ -92,12 +92,18 @@ Roster::~Roster() {
     }
 }
 
-Result<void> Roster::read_targets() {
-  for (const std::string& address : local_.config.peers) {
+Result<void> Roster::set_peers(const std::vector<std::string>& addresses) {
+  std::vector<Target> listed;
+  for (const std::string& address : addresses) {
     auto parsed = net::parse_host_port(address);
     if (!parsed) return fail(Code::bad_config, "peers: {}", parsed.error().text);
-    targets_.push_back({address, std::move(parsed->host), parsed->port});
+    listed.push_back({address, std::move(parsed->host), parsed->port});
   }
+  home().post([this, listed = std::move(listed)] {
+    for (Target& target : targets_) target.is_listed = std::ranges::count(listed, target.address, &Target::address) > 0;
+    for (const Target& target : listed)
+      if (std::ranges::count(targets_, target.address, &Target::address) == 0) targets_.push_back(target);
+  });
   return {};
 }
 
@@ -165,7 +171,7 @@ void Roster::dial_those_due() {
     Target& target = targets_[i];
     if (target.certificate && (admitted_.contains(*target.certificate) || is_held_elsewhere_(*target.certificate)))
       target.plan.rest(Clock::now());
-    else if (!target.is_self && target.plan.is_due(Clock::now())) dial(i);
+    else if (target.is_listed && !target.is_self && target.plan.is_due(Clock::now())) dial(i);
   }
 }
 

@@ -38,6 +38,7 @@ class Roster {
   std::uint16_t port() const { return listener_->port(); }
   GatewayStats stats() const;
   void set_lists(AccessLists lists);               // any thread
+  Result<void> set_peers(const std::vector<std::string>& addresses);  // any thread
   Result<void> reload_certificates();              // any thread
   void set_tls(const std::shared_ptr<const net::TlsContext>& tls);  // any thread
   void look_again();                                                // any thread
@@ -66,6 +67,7 @@ class Roster {
     std::optional<Hash> certificate;   // of the process that was found there last
     bool is_self = false;
     std::string last_problem;          // told once
+    bool is_listed = true;             // A former peer keeps its entry, because sessions refer to targets by index.
   };
   struct Admitted {
     std::shared_ptr<Session> session;  // second owner: its link, until that closes
@@ -91,7 +93,6 @@ class Roster {
   };
 
   Roster(GatewayConfig config, NodeIdentity node, ProcessMessages processes, InSite site, Registry& metrics, Log log);
-  Result<void> read_targets();
   Result<void> list_group(GroupMembership membership, std::uint64_t revision);
   std::pair<LocalGroupPtr, std::shared_ptr<Session>> route_to(const std::string& group_id, const NodeId& peer) const;
 

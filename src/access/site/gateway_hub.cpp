@@ -3,6 +3,7 @@
 #include "access/site/gateway_hub.hpp"
 
 #include "access/gateway/admission.hpp"
+#include "net/address.hpp"
 #include "net/tls/tls_reload.hpp"
 
 namespace hanse::site {
@@ -287,6 +288,14 @@ Result<void> GatewayHub::set_lists(const std::vector<std::string>& allow, const 
   const std::lock_guard lock(mutex_);
   config_.allow = allow;
   config_.deny = deny;
+  for (const auto& [id, gateway] : gateways_) assign(*gateway.channel);
+  return {};
+}
+
+Result<void> GatewayHub::set_peers(const std::vector<std::string>& addresses) {
+  for (const std::string& address : addresses) TRY(net::parse_host_port(address));
+  const std::lock_guard lock(mutex_);
+  if (std::exchange(config_.peers, addresses) == addresses) return {};
   for (const auto& [id, gateway] : gateways_) assign(*gateway.channel);
   return {};
 }

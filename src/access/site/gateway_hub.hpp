@@ -43,6 +43,7 @@ class GatewayHub final : public gateway::PeerNetwork {
   void broadcast(const std::string& group_id, port::SharedBytes message) override;
   void send_to_process(const Hash& process, port::SharedBytes message) override;
   Result<void> set_lists(const std::vector<std::string>& allow, const std::vector<std::string>& deny) override;
+  Result<void> set_peers(const std::vector<std::string>& addresses) override;
   Result<void> reload_certificates() override;
   std::vector<gateway::Neighbour> neighbours() const override;
   gateway::Outlook outlook(const std::string& group_id) const override;

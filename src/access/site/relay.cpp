@@ -51,6 +51,7 @@ Result<void> Relay::assign(Assignment assignment) {
   if (on_tls) on_tls(*tls);
   if (!running) return start(std::move(assignment), std::move(tls));
   TRY(running->set_lists(assignment.allow, assignment.deny));
+  TRY(running->set_peers(assignment.peers));
   return follow_groups(*running, before, assignment);
 }
 

@@ -133,7 +133,7 @@ void for_each_key(auto& config, auto&& key) {
 
   key("p2p", "listen_host", p2p.listen_host, Text(), "Listen address for peer connections. `0.0.0.0` listens on all interfaces.", kAtTakeover | kPerProcess);
   key("p2p", "listen_port", p2p.listen_port, kPort, "Port for peer connections. 0 picks a free port.", kAtTakeover | kPerProcess);
-  key("p2p", "peers", p2p.peers, kAddresses, "Peers to connect to. The list may include this node's own address.", kAtTakeover | kMayLag);
+  key("p2p", "peers", p2p.peers, kAddresses, "Peers to connect to. The list may include this node's own address.", kAtTakeover | kReloads | kMayLag);
   key("p2p", "ca", p2p.ca_file, path, "Required. The chain's [CA certificates](../operate/certificates.md), in PEM format.", kAtTakeover | kAdmits);
   key("p2p", "certificate", p2p.cert_file, path, "Required. This node's certificate, in PEM format.", kAtTakeover);
   key("p2p", "key", p2p.key_file, path, "Required. Private key for `certificate`, in PEM format.", kAtTakeover);

@@ -25,6 +25,8 @@ void NodeProcess::Impl::reload_lists() {
   settings.gateway.allow = read->gateway.allow;
   settings.gateway.deny = read->gateway.deny;
   log.info("reloaded peer lists: {} allowed (0: all), {} denied", p2p.allow.size(), p2p.deny.size());
+  if (const auto dialled = gateway->set_peers(p2p.peers)) settings.gateway.peers = p2p.peers;
+  else log.error("cannot reload [p2p] peers: {}", dialled.error().text);
 }
 
 // Every port reloads, so that an error in the files of one does not hold up a revocation on another.

@@ -72,7 +72,7 @@ Result<Json> network(const Call& call) {
     return one.second == 0 || !(one.first.starts_with("hanse_gateway_") || one.first.starts_with("hanse_view_changes"));
   });
   return Json{{"neighbours", std::move(neighbours)},
-              {"peers", call.node.config.gateway.peers},
+              {"peers", p2p.peers},
               {"allow", p2p.allow},
               {"deny", p2p.deny},
               {"counters", counters},
