@@ -5,6 +5,8 @@
 // node that led when it all began is removed. Clients of the others, among them FISCO BCOS's SDK where there is Java, send one
 // transaction after another all the while and notice nothing.
 //   --blocks 10000 --gap-ms 5000
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
 import { build, runJavaAgain } from '../conformance/fisco/sdk.mjs';
 import { skip } from './harness/runner.mjs';
 const { accept, accounts, assert, now, option, rpc, until } = await import('./harness/chain.mjs');
@@ -42,6 +44,9 @@ await accept('membership', { room: 1 }, async chain => {
   const removed = (await chain.jsonLater('node', 'remove', chain.dir, `node${leader}`)).groups[0];
   assert(removed.sealers === 4 && removed.may_fail === 1, JSON.stringify(removed));
   console.log(`node${leader}, which led at first, is removed and stopped after ${Math.round(now() - began)} ms`);
+  const configOf = index => readFileSync(join(chain.dir, `node${index}/config.ini`), 'utf8');
+  const [, port] = configOf(leader).match(/^listen_port = (\d+)/m);
+  for (const index of stay) assert(!configOf(index).includes(`:${port}`), `node${index} still dials the removed node`);
   const before = await head();
   await until('blocks go on', 60_000, async () => await head() >= before + 20);
   assert(await sdk, 'the SDK noticed it');

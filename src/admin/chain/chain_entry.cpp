@@ -173,6 +173,13 @@ Result<std::vector<Genesis>> invited_groups(const Nodes& nodes, const std::vecto
   return groups;
 }
 
+Result<void> remove_peers(const node::NodeConfig& node, const std::vector<std::string>& addresses,
+                          CertificateChange& change) {
+  std::vector<std::string> peers = node.gateway.peers;
+  for (const std::string& address : addresses) std::erase(peers, address);
+  return set_peers(node, peers, change);
+}
+
 Result<void> plan_org_trust(const NodeRequest& newcomer, const Nodes& nodes, CertificateChange& change,
                             CertificateReport&) {
   for (const node::NodeConfig& node : nodes) {
@@ -198,9 +205,7 @@ Result<void> plan_org_distrust(const std::string& folder, const std::string& org
     if (is_meant(own.issuer))
       return fail(Code::refused, "cannot distrust {}: it issued the certificate of local node {}", organisation,
                   node.name);
-    std::vector<std::string> peers = node.gateway.peers;
-    for (const std::string& address : addresses) std::erase(peers, address);
-    TRY(set_peers(node, peers, change));
+    TRY(remove_peers(node, addresses, change));
   }
   const auto found = TRY(
       take_out_authorities(nodes, folder, [&](const x509::Certificate& one) { return is_meant(one.name); }, change));
@@ -255,6 +260,18 @@ Result<Invitation> invite(const std::string& folder, const std::vector<std::stri
 Result<CertificateReport> trust(const std::string& folder, const NodeRequest& newcomer) {
   const PkiChange command{.folder = folder, .operation = "org trust " + newcomer.organisation};
   return run_pki_change(command, std::bind_front(plan_org_trust, newcomer));
+}
+
+Result<void> stop_dialling(const std::string& folder, const node::NodeConfig& removed) {
+  std::vector<std::string> addresses = p2p_addresses(removed);
+  for (const net::HostPort& listener : p2p_listeners(removed)) addresses.push_back(dial_address(listener));
+  const auto plan = [&](const Nodes& nodes, CertificateChange& change, CertificateReport&) -> Result<void> {
+    for (const node::NodeConfig& node : nodes) TRY(remove_peers(node, addresses, change));
+    return {};
+  };
+  // The change closes no session, so it cannot cost a quorum.
+  TRY(run_pki_change({.folder = folder, .operation = "node remove", .accepted = {Risk::outage}}, plan));
+  return {};
 }
 
 Result<CertificateReport> distrust(const std::string& folder, const std::string& organisation,

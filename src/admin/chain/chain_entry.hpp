@@ -29,4 +29,7 @@ Result<CertificateReport> trust(const std::string& folder, const NodeRequest& ne
 Result<CertificateReport> distrust(const std::string& folder, const std::string& organisation,
                                    const std::vector<std::string>& addresses, Risks accepted = {});
 
+// Makes the directory's other nodes stop dialling a node that has left. Errors: those of run_pki_change().
+Result<void> stop_dialling(const std::string& folder, const node::NodeConfig& removed);
+
 }  // namespace hanse::admin

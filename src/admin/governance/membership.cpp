@@ -8,6 +8,7 @@
 #include <thread>
 
 #include "access/sdk/rejection.hpp"
+#include "admin/chain/chain_entry.hpp"
 #include "admin/chain/new_node.hpp"
 #include "admin/governance/history_check.hpp"
 #include "admin/layout/local_node.hpp"
@@ -295,11 +296,13 @@ Result<MembershipResult> change_membership(const MembershipRequest& options, Ste
   changed.has_remote_standby = has_remote_member(subject.local->config);
   // A removed node would serve stale blocks, so it is stopped. Its services keep running if other nodes use them.
   Processes leaving = processes_of_site(subject.local->folder);
-  if (std::ranges::count(leaving, Role::node, &LocalProcess::role) > 1) {
+  const bool shares_site = std::ranges::count(leaving, Role::node, &LocalProcess::role) > 1;
+  if (shares_site) {
     leaving.resize(1);
     std::ranges::move(standbys_in(subject.local->folder), std::back_inserter(leaving));
   }
   TRY(stop_all(leaving));
+  if (!shares_site) TRY(stop_dialling(options.folder, subject.local->config));
   return changed;
 }
 
