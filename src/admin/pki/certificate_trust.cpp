@@ -13,6 +13,7 @@
 #include "admin/layout/trust_bundle.hpp"
 #include "admin/pki/clock_check.hpp"
 #include "admin/pki/pki_change.hpp"
+#include "admin/pki/web3_certificates.hpp"
 #include "admin/process/quorum_check.hpp"
 #include "base/hex.hpp"
 #include "base/utc_time.hpp"
@@ -274,14 +275,20 @@ Result<std::vector<std::string>> certificates_of(const std::string& who, const N
                                                  const Authority& authority) {
   std::error_code none;
   if (fs::is_regular_file(who, none)) return with_other_parts(who, authority);
-  auto found = TRY(authority.issued_to(who));
+  const auto issued_to = [&](const std::string& name) -> Result<std::vector<std::string>> {
+    auto all = TRY(authority.issued_to(name));
+    std::ranges::move(TRY(authority.issued_to(web3_certificate_name(name))), std::back_inserter(all));
+    return all;
+  };
+  auto found = TRY(issued_to(who));
   if (std::string own = read_client_certificates(client_folder(folder, who)); !own.empty())
     found.push_back(std::move(own));
   for (const node::NodeConfig& node : nodes)
     if (node.name == who && fs::exists(node.gateway.cert_file, none))
       found.push_back(TRY(read_pem_file(node.gateway.cert_file)));
-  if (found.empty() && number_in_name(who, Role::node))  // a node that has moved to its machine
-    found = TRY(authority.issued_to(fmt::format("{}-{}", organisation_of(authority.name()), who)));
+  // A process on another machine has its organisation's name in its certificates.
+  if (found.empty() && (number_in_name(who, Role::node) || is_deployment_directory(folder)))
+    found = TRY(issued_to(fmt::format("{}-{}", organisation_of(authority.name()), who)));
   if (found.empty())
     return fail(Code::not_found,
                 "{} is neither a file nor the name of a node or client known to CA {}; specify its certificate file",

@@ -178,6 +178,15 @@ TEST(Certificate, AllThatSomebodyHasIsRevoked) {
   EXPECT_DONE(hanse({"certificate", "install", chain.dir, chain.path("ca/crl.pem")}));
 }
 
+TEST(Certificate, ANodesWeb3CertificateIsRevokedWithIt) {
+  const Chain chain;
+  EXPECT_DONE(hanse({"certificate", "web3", chain.dir, "--host", "rpc.example"}));
+  EXPECT_DONE(hanse({"certificate", "revoke", chain.dir, "node1"}));
+  const auto list = x509::load_revocation_lists(chain.path("ca/crl.pem"))->at(0);
+  EXPECT_TRUE(x509::revokes(list, x509::load_certificate(chain.path("node1/conf/web3.crt")).value()));
+  EXPECT_FALSE(x509::revokes(list, x509::load_certificate(chain.path("node0/conf/web3.crt")).value()));
+}
+
 TEST(Certificate, ANodeOfAnOrganisationIsCalledAsItsFolder) {
   TestOrganisations all;
   all.request("bank-a");
