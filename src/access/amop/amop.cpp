@@ -4,19 +4,15 @@
 
 #include <atomic>
 #include <chrono>
-#include <filesystem>
 #include <mutex>
 #include <random>
 #include <string>
 #include <vector>
 
+#include "access/amop/list_store.hpp"
 #include "access/amop/peer_message.hpp"
 #include "access/amop/router.hpp"
-#include "base/hex.hpp"
-#include "codec/tars.hpp"
-#include "crypto/suite.hpp"
 #include "net/io.hpp"
-#include "os/files.hpp"
 
 namespace hanse::amop {
 namespace {
@@ -25,34 +21,8 @@ constexpr std::chrono::milliseconds kTick{500};
 constexpr std::size_t kWaitingBytesMax = 64u << 20;  // of one process or of all clients: not seen by the router
 constexpr std::size_t kSubscribingBytesMax = 16u << 20;  // and of topics, without which a client hears nothing
 constexpr std::size_t kMessageCost = 1024;           // beside its bytes
+constexpr std::size_t kListRepliesMax = 1'000;
 constexpr std::string_view kTooManyWait = "this node's message queue is full";
-
-namespace fs = std::filesystem;
-constexpr std::string_view kListExtension = ".list";
-
-// Persists the access lists of private topics, one per file, so that a restarted node accepts no older version.
-// The file is not synced: after a power failure, other nodes resend the list.
-Result<void> save_list(const std::string& folder, const SignedList& list) {
-  if (folder.empty()) return {};
-  std::error_code failed;
-  fs::create_directories(folder, failed);
-  const std::string name = to_hex(sha256(as_bytes(list.list.topic))) + std::string(kListExtension);
-  return write_small_file((fs::path(folder) / name).string(), as_text(tars::encode(list)), kPublicMode, false);
-}
-
-// Returns the readable lists without verifying their signatures.
-std::vector<SignedList> load_lists(const std::string& folder) {
-  std::vector<SignedList> lists;
-  if (folder.empty()) return lists;
-  std::error_code ignored;  // The directory is created with the first list.
-  for (const auto& entry : fs::directory_iterator(folder, ignored)) {
-    if (entry.path().extension() != kListExtension) continue;
-    const auto bytes = read_small_file(entry.path().string());
-    auto list = bytes ? decode_signed_list(as_bytes(*bytes)) : pass(bytes);
-    if (list) lists.push_back(std::move(*list));
-  }
-  return lists;
-}
 
 std::uint64_t random_instance() {
   std::random_device device;
@@ -92,13 +62,14 @@ using Origin = std::optional<ProcessId>;  // none: the clients of this process
 
 // Everything but what stands under a mutex belongs to the loop.
 struct Amop::Parts : std::enable_shared_from_this<Parts> {
-  Parts(Registry& metrics, RouterLimits limits, Send to_process, Identity own, const std::string& lists_folder)
+  Parts(Registry& metrics, RouterLimits limits, Send to_process, Identity own, KeptLists kept)
       : send(std::move(to_process)),
         self(std::move(own)),
-        list_directory(lists_folder),
+        lists(std::move(kept)),
         router(instance, limits, self),
         counters(counters_of(metrics)) {
-    for (SignedList& list : load_lists(list_directory)) router.restore(std::move(list));
+    if (!lists.store) return;
+    for (SignedList& list : lists.store->lists()) router.restore(std::move(list));
   }
 
   // Any thread. Once the Amop is gone there is no loop, and nothing is done.
@@ -116,6 +87,8 @@ struct Amop::Parts : std::enable_shared_from_this<Parts> {
   void carry_out(BroadcastTo& effect);
   void carry_out(AnswerTo& effect);
   void carry_out(KeepList& effect);
+  void set_list(ClientId client, SignedList list, std::move_only_function<void(Result<void>)> done, Effects& effects);
+  void reply_once_replicated(std::uint64_t number);
   Read read_by(ClientId client, std::size_t data_bytes);
   bool reserve(const Origin& from, std::size_t bytes, std::size_t bytes_max = kWaitingBytesMax);
   void take_in(const Origin& from, std::size_t bytes, auto event);
@@ -130,10 +103,11 @@ struct Amop::Parts : std::enable_shared_from_this<Parts> {
   const Send send;
   const Identity self;
   const std::uint64_t instance = random_instance();
-  const std::string list_directory;  // An empty path disables persistence.
+  const KeptLists lists;
   Router router;
   std::map<ClientId, Listener> listeners;
   std::map<std::uint64_t, Answered> askers;
+  std::map<std::uint64_t, std::move_only_function<void(Result<void>)>> list_replies;
   std::atomic<ClientId> last_client = 0;
   const std::array<Counter*, kCountCount> counters;
   Counts published{};
@@ -163,7 +137,30 @@ void Amop::Parts::carry_out(AnswerTo& effect) {
 
 // A list that is not kept still counts until the node stops, and the others tell it again.
 void Amop::Parts::carry_out(KeepList& effect) {
-  if (!save_list(list_directory, effect.list)) count(Count::list_not_kept);
+  if (lists.store && !lists.store->keep(effect.list)) count(Count::list_not_kept);
+}
+
+// The reply waits until the list applies at the connected nodes, and would still apply after a takeover.
+void Amop::Parts::set_list(ClientId client, SignedList list, std::move_only_function<void(Result<void>)> done,
+                           Effects& effects) {
+  auto taken = list_replies.size() < kListRepliesMax ? router.set_list(client, std::move(list), now(), effects)
+                                                     : fail(Code::rate_limited, "{}", kTooManyWait);
+  if (!taken) {
+    done(std::move(taken));
+    return;
+  }
+  const std::uint64_t number = router.await_peers(now(), effects);
+  list_replies.emplace(number, std::move(done));
+  askers.emplace(number, [this, number](const Answer&) { reply_once_replicated(number); });
+}
+
+void Amop::Parts::reply_once_replicated(std::uint64_t number) {
+  auto reply = [weak = weak_from_this(), number] {
+    if (const auto parts = weak.lock())
+      parts->post([parts = parts.get(), number] { parts->list_replies.extract(number).mapped()({}); });
+  };
+  if (lists.replicate) lists.replicate(std::move(reply));
+  else reply();
 }
 
 void Amop::Parts::tick() {
@@ -191,9 +188,9 @@ void Amop::Parts::take_in(const Origin& from, std::size_t bytes, auto event) {
   });
 }
 
-Amop::Amop(Registry& metrics, std::size_t data_bytes_max, Send send, Identity self, const std::string& lists_folder)
+Amop::Amop(Registry& metrics, std::size_t data_bytes_max, Send send, Identity self, KeptLists lists)
     : parts_(std::make_shared<Parts>(metrics, RouterLimits{.data_bytes_max = data_bytes_max}, std::move(send),
-                                     std::move(self), lists_folder)) {
+                                     std::move(self), std::move(lists))) {
   parts_->post([parts = parts_.get()] { parts->tick(); });
 }
 
@@ -207,6 +204,7 @@ Amop::~Amop() {
   }
   parts_->listeners.clear();
   parts_->askers.clear();
+  parts_->list_replies.clear();
 }
 
 std::shared_ptr<Amop::Client> Amop::join(Listener listener) {
@@ -288,7 +286,13 @@ void Amop::set_list(Client& client, SignedList list, std::move_only_function<voi
   if (!parts_->reserve({}, bytes)) return done(fail(Code::rate_limited, "{}", kTooManyWait));
   parts_->take_in({}, bytes,
                   [parts = parts_.get(), id = client.id, list = std::move(list), done = std::move(done)](
-                      Effects& effects) mutable { done(parts->router.set_list(id, std::move(list), now(), effects)); });
+                      Effects& effects) mutable { parts->set_list(id, std::move(list), std::move(done), effects); });
+}
+
+void Amop::adopt_list(SignedList list) {
+  parts_->post([parts = parts_.get(), list = std::move(list)] {
+    parts->step([&](Effects& effects) { parts->router.adopt_list(list, effects); });
+  });
 }
 
 void Amop::on_peer(const Hash& process, bool connected) {

@@ -11,15 +11,24 @@
 
 namespace hanse::amop {
 
+class ListStore;
+
+// Where the access lists of private topics are kept, apart from the router's memory.
+struct KeptLists {
+  ListStore* store = nullptr;  // It must outlive the Amop.
+  // Sends the store's lists to the node's standby, and calls `then` on any thread once a takeover would keep them.
+  std::function<void(std::move_only_function<void()> then)> replicate = {};
+};
+
 class Amop final : public Broker {
  public:
   // To another process, known by the SHA-256 of its certificate. May drop the message, and does not block.
   using Send = std::function<void(const Hash& process, std::shared_ptr<const Bytes> message)>;
 
   // Without `send` the node is alone. `data_bytes_max`: of one message; other nodes must take frames of a little more.
-  // `lists_folder` keeps what owners say of private topics; empty: nothing does. `metrics` outlives it.
+  // `metrics` outlives it.
   explicit Amop(Registry& metrics, std::size_t data_bytes_max = 16u << 20, Send send = {}, Identity self = {},
-                const std::string& lists_folder = {});
+                KeptLists lists = {});
   ~Amop() override;  // not from a callback; what is under way is dropped unanswered
 
   std::shared_ptr<Client> join(Listener listener) override;
@@ -30,6 +39,8 @@ class Amop final : public Broker {
   Challenge challenge(const Client& client) const override;
   void prove(Client& client, SignedTopic topic, std::move_only_function<void(Result<Rights>)> done) override;
   void set_list(Client& client, SignedList list, std::move_only_function<void(Result<void>)> done) override;
+
+  void adopt_list(SignedList list);  // Applies a list that the store has from the pair's other process.
 
   // From the gateway, which admitted the process.
   void on_peer(const Hash& process, bool connected);

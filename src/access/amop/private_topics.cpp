@@ -60,9 +60,13 @@ void PrivateTopics::put(const Party& source, CheckedList list) {
   lists_.insert_or_assign(topic, KnownList{std::move(list), source});
 }
 
-void PrivateTopics::restore(SignedList list) {
+bool PrivateTopics::restore(SignedList list) {
   auto checked = check_list(self_.chain_id, std::move(list));
-  if (checked && lists_.size() < limits_.lists_max) put(ProcessId{}, std::move(*checked));
+  if (!checked) return false;
+  const CheckedList* const known = list_of(checked->list.list.topic);
+  if (known ? !checked->replaces(*known) : lists_.size() >= limits_.lists_max) return false;
+  put(ProcessId{}, std::move(*checked));
+  return true;
 }
 
 std::vector<SignedList> PrivateTopics::lists() const {

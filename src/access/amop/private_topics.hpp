@@ -32,7 +32,7 @@ class PrivateTopics {
   // Stores a list and returns true if it is new. Fails as check_list does, with refused for an older version, or with
   // rate_limited if a limit is reached.
   Result<bool> take(const Party& from, SignedList list);
-  void restore(SignedList list);                        // Loads a persisted list, and ignores it if it is invalid.
+  bool restore(SignedList list);  // Loads a persisted list. Returns false if it is invalid, outdated or one too many.
   std::uint64_t digest() const { return digest_ | 1; }  // equal where processes know the same lists; not 0
   std::vector<SignedList> lists() const;
 

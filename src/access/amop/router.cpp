@@ -96,6 +96,7 @@ void Router::answered(ClientId client, std::uint64_t number, Answer answer, Effe
 
 void Router::tick(TimeMs now, Effects& effects) {
   private_.pass_to(now);
+  end_round_trips(now, effects);
   for (auto at = deliveries_.begin(); at != deliveries_.end();)
     if (const auto late = at++; late->second.until <= now) end_without(late, kTimeout, effects);
   if (told_standing_ && now - *told_standing_ < limits_.standing_ms) return;

@@ -33,6 +33,7 @@ struct RouterLimits {
   std::size_t unread_bytes_max = 17u << 20;       // on their way to one client
   std::size_t unread_bytes_all_max = 128u << 20;  // to all of them
   TimeMs answer_ms_max = 30'000;
+  TimeMs peers_awaited_ms_max = 2'000;
   TimeMs standing_ms = 10'000;  // between two that are sent without a cause
 };
 
@@ -95,6 +96,10 @@ class Router {
   // Errors: those of PrivateTopics::prove and take.
   Result<Rights> prove(ClientId client, const std::string& topic, KeyProof proof, TimeMs now, Effects& effects);
   Result<void> set_list(ClientId client, SignedList list, TimeMs now, Effects& effects);
+  void adopt_list(const SignedList& list, Effects& effects);  // Like restore(), at any time.
+  // One AnswerTo with the returned number follows once the connected processes have handled what was sent so far, and
+  // their resulting topics are known here. It waits at most `peers_awaited_ms_max` for a process that does not respond.
+  std::uint64_t await_peers(TimeMs now, Effects& effects);
 
   void on_peer(const ProcessId& peer, bool connected, Effects& effects);
   void on_message(const ProcessId& peer, BytesView message, TimeMs now, Effects& effects);
@@ -129,6 +134,10 @@ class Router {
     Party holder;
     std::set<ClientId> clients;  // that have or had it
     std::set<ProcessId> processes;
+  };
+  struct RoundTrip {
+    std::set<ProcessId> pending;
+    TimeMs until = 0;
   };
   using Deliveries = std::map<std::uint64_t, Delivery>;
 
@@ -178,6 +187,8 @@ class Router {
   bool knows_private(const ProcessId& id) const;
   bool is_private_matter(const PeerMessage& message) const;
   void look_again(const std::string& topic, Topics& news);
+  void announce_list(const SignedList& list, Effects& effects);
+  void end_round_trips(TimeMs now, Effects& effects);
   void ask_for_lists(const ProcessId& process, TimeMs now, Effects& effects);
 
   void count(Count what) { ++counts_[static_cast<std::size_t>(what)]; }
@@ -194,6 +205,7 @@ class Router {
   std::uint64_t last_number_;
   Deliveries deliveries_;  // by our own number
   std::size_t bytes_ = 0;  // of their data
+  std::map<std::uint64_t, RoundTrip> round_trips_;  // Those of await_peers(), by number.
   std::map<Party, Load> loads_;
   std::size_t unread_bytes_ = 0;  // of all clients
   std::set<Asker> seen_;          // the last messages of others: none is delivered twice

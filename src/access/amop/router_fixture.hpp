@@ -28,6 +28,7 @@ struct Process {
   std::map<ClientId, std::set<std::string>> clients;
   std::vector<Held> held;
   std::map<std::uint64_t, std::string> asked;  // by the router's number; without those that were answered
+  std::map<std::uint64_t, std::string> awaited;  // The same for await_peers().
 };
 
 class World {
@@ -118,6 +119,11 @@ class World {
     });
     return taken;
   }
+  std::string await_peers(std::size_t at) {
+    const std::string text = "round trip " + std::to_string(++last_text);
+    step(at, [&](Router& router, Effects& effects) { processes[at].awaited[router.await_peers(now, effects)] = text; });
+    return text;
+  }
   void answer(std::size_t at, std::size_t index) {
     const Held held = processes[at].held[index];
     processes[at].held.erase(processes[at].held.begin() + static_cast<std::ptrdiff_t>(index));
@@ -188,6 +194,10 @@ class World {
   }
   void carry_out(std::size_t at, const BroadcastTo& effect) { hear(at, effect.to, *effect.message); }
   void carry_out(std::size_t at, const AnswerTo& effect) {
+    if (const auto awaited = processes[at].awaited.extract(effect.number)) {
+      answers[awaited.mapped()] = effect.answer;
+      return;
+    }
     const auto asked = processes[at].asked.extract(effect.number);
     ASSERT_FALSE(asked.empty()) << "answered twice, or never asked";
     if (effect.answer.status == 0) {

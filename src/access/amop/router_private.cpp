@@ -1,6 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
 // The router's handling of private topics: access checks, and the exchange of lists and proofs between processes.
+#include <algorithm>
+#include <functional>
+
 #include "access/amop/router.hpp"
 
 namespace hanse::amop {
@@ -68,12 +71,44 @@ Result<void> Router::set_list(ClientId client, SignedList list, TimeMs now, Effe
   private_.pass_to(now);
   const auto is_new = TRY(private_.take(client, list));
   if (!is_new) return {};
+  announce_list(list, effects);
+  effects.push_back(KeepList{std::move(list)});
+  return {};
+}
+
+void Router::adopt_list(const SignedList& list, Effects& effects) {
+  if (private_.restore(list)) announce_list(list, effects);
+}
+
+void Router::announce_list(const SignedList& list, Effects& effects) {
   const auto message = std::make_shared<const Bytes>(encode(Lists{.lists = {list}}));
   for (const auto& [id, process] : processes_)
     if (process.lists != 0) send(id, message, effects);
   tell_topics({}, {list.list.topic}, effects);
-  effects.push_back(KeepList{std::move(list)});
-  return {};
+}
+
+// Nobody can subscribe to the empty topic, so every release returns a request for it, after its earlier messages.
+std::uint64_t Router::await_peers(TimeMs now, Effects& effects) {
+  const std::uint64_t number = ++last_number_;
+  RoundTrip& trip = round_trips_[number];
+  trip.until = now + limits_.peers_awaited_ms_max;
+  for (const auto& entry : processes_) {
+    if (!knows_private(entry.first)) continue;
+    trip.pending.insert(entry.first);
+    send(entry.first, Request{.number = number}, effects);
+  }
+  end_round_trips(now, effects);
+  return number;
+}
+
+void Router::end_round_trips(TimeMs now, Effects& effects) {
+  std::erase_if(round_trips_, [&](const auto& entry) {
+    const auto& [number, trip] = entry;
+    if (now < trip.until && std::ranges::any_of(trip.pending, std::bind_front(&Router::knows_private, this)))
+      return false;
+    effects.push_back(AnswerTo{number, {}});
+    return true;
+  });
 }
 
 // Peers need the proof of only one local subscriber. It is announced again only when it changes.

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
+#include "access/amop/list_store.hpp"
 #include "access/amop/router_fixture.hpp"
+#include "base/temporary_folder.hpp"
 
 namespace hanse::amop {
 namespace {
@@ -54,6 +56,43 @@ TEST_P(PrivateTopic, ReachesOnlyWhomItsOwnerNamed) {
   EXPECT_FALSE(heard.contains({other, all}));
   EXPECT_EQ(times_heard(all), 2u);
   EXPECT_EQ(ask(), 0);
+}
+
+TEST_P(PrivateTopic, TheFirstMessageAfterAListReachesSubscribersElsewhere) {
+  EXPECT_TRUE(show_key(0, kAsker, owner, topic));
+  subscribe(1, member);
+  subscribe(2, member);
+  for (std::uint64_t version = 1; version < 40; version += 2) {  // Each round delivers in another order.
+    allow({}, version);
+    ASSERT_TRUE(set_list(0, owner, {.topic = topic, .version = version + 1, .subscribers = {address_of(member)}}));
+    for (const std::string trip = await_peers(0); !answers.contains(trip);) ASSERT_TRUE(deliver_one());
+    const std::string first = broadcast(0, topic);
+    settle();
+    EXPECT_EQ(times_heard(first), 2u);
+  }
+}
+
+TEST_P(PrivateTopic, AnUnresponsiveProcessDelaysAListOnlyBriefly) {
+  losses = 100;
+  const std::string trip = await_peers(0);
+  pass(1'000);
+  EXPECT_FALSE(answers.contains(trip));
+  pass(1'000);
+  EXPECT_TRUE(answers.contains(trip));
+}
+
+TEST_P(PrivateTopic, AStoreKeepsTheNewestValidListAcrossRestarts) {
+  const TemporaryFolder folder("lists");
+  const auto list = [&](const KeyPair& signer, std::uint64_t version) {
+    return sign_list(signer, kChain, {.topic = topic, .version = version});
+  };
+  const SignedList newest = list(owner, 2);
+  EXPECT_TRUE(ListStore(folder.path(), kChain).keep(newest).value());
+  ListStore restarted(folder.path(), kChain);
+  EXPECT_FALSE(restarted.keep(newest).value());
+  EXPECT_FALSE(restarted.keep(list(owner, 1)).value());
+  EXPECT_EQ(restarted.keep(list(stranger, 3)).error().code, Code::bad_signature);
+  EXPECT_EQ(restarted.lists(), std::vector{newest});
 }
 
 TEST_P(PrivateTopic, TakesMessagesOnlyFromWhomItsOwnerNamed) {

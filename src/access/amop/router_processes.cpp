@@ -93,6 +93,10 @@ bool Router::is_new(const Asker& asker) {
 }
 
 void Router::on(const ProcessId& from, Request message, TimeMs now, Effects& effects) {
+  if (message.topic.empty()) {  // See await_peers().
+    send(from, Returned{message.number}, effects);
+    return;
+  }
   if (!is_new({from, message.number})) return;
   const bool is_allowed = may_publish(from, message.topic, message.publisher);
   Message request{std::move(message.topic), std::move(message.data)};
@@ -107,7 +111,11 @@ void Router::on(const ProcessId& from, Response message, TimeMs, Effects& effect
     end(at, {message.status, std::move(message.data)}, effects);
 }
 
-void Router::on(const ProcessId& from, Returned message, TimeMs, Effects& effects) {
+void Router::on(const ProcessId& from, Returned message, TimeMs now, Effects& effects) {
+  if (const auto trip = round_trips_.find(message.number); trip != round_trips_.end()) {
+    trip->second.pending.erase(from);
+    end_round_trips(now, effects);
+  }
   const auto at = deliveries_.find(message.number);
   if (at == deliveries_.end() || at->second.holder != Party(from)) return;
   take_back(at->second);

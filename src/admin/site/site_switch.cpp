@@ -10,6 +10,7 @@
 #include "admin/site/standby_fitness.hpp"
 #include "base/display/name_list.hpp"
 #include "node/failover/problem_subjects.hpp"
+#include "node/stores/incoming_stores.hpp"
 #include "node/stores/promotion.hpp"
 #include "os/poll_until.hpp"
 #include "server/backup/channels.hpp"
@@ -119,18 +120,19 @@ Result<CertificateReport> site_switch(const std::string& folder, const StartOpti
     return fail(Code::not_found, "no primary with a standby is running in {}; check `hanse site status`", home);
   for (const ProcessHealth& member : health)
     for (const NodeProblem& one : member.problems)
-      if (member.leads == false && one.name == "certificate" && one.severity != "warning")
+      if (member.leads == false && (one.name == "certificate" || one.subject == failover::kUnfitStandby) &&
+          one.severity != "warning")
         return fail(Code::refused, "nothing was changed because {}; {}", one.text, one.fix);
   TRY(check_could_start(primary->process));
   TRY(check_is_synced(both.back()));
   // The standby has its own connection and credentials, so it may be the only one that cannot use etcd.
   if (const auto standby = other_member(primary->process.folder); standby && standby->config.failover.port)
     TRY(node::life_in_etcd(standby->config.failover));
-  if (!primary->is_in_sync)
+  TRY(check_standby_is_fit(primary->process));
+  if (!health_of({primary->process}).front().is_in_sync)
     return fail(Code::refused, "the standby of {} is not in sync; run `hanse site status {}` for details",
                 primary->process.name, home);
   LocalProcess old = primary->process;
-  TRY(check_standby_is_fit(old));
   TRY(check_restartable(old));
   const SiteJournal journal{.command = kSwitchCommand, .old_primary = old.name, .stops = {old}, .starts = {old}};
   TRY(write_site_journal(home, journal));
@@ -145,6 +147,7 @@ Result<CertificateReport> site_promote(const std::string& folder, Risks accepted
     if (process.pid != 0)
       return fail(Code::in_use, "{} is running; stop both the primary and the standby first", label_of(process));
   const auto lock = TRY(lock_pair(folder));
+  TRY(node::finish_incoming_stores(config));
   if (!accepted.has(Risk::data_loss)) TRY(check_has_newest_data(folder, config));
   TRY(node::promote_node(config, has_votes));
   TRY(withdraw_others(folder));

@@ -99,6 +99,7 @@ fs::path start_of_search(const fs::path& path) {
   for (fs::path at = path; at.has_relative_path() && !is_process_directory(at); at = at.parent_path()) {
     const fs::path name = at.filename();
     fs::path parent = at.parent_path();
+    if (name == "HANSE-INCOMING") return parent;  // A standby's new copy of a database.
     if (name == "fabric-keys" && is_process_directory(parent)) return at;
     if (name == "snapshots" && parent.filename() == "fabric" && is_process_directory(parent.parent_path())) return at;
     if (name == "audit" && is_process_directory(parent) && !has_keys_file(parent) && is_inside_site(parent))

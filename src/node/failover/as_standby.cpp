@@ -2,21 +2,26 @@
 // Copyright the Hanse authors
 // The standby's role: it copies the primary's databases, stays in sync, and takes over.
 #include "base/plant.hpp"
-#include "base/text_encoding.hpp"
 #include "node/failover/pair_private.hpp"
 
 namespace hanse::failover {
+namespace {
+
+constexpr unsigned kRetryDoublingsMax = 9;  // From one tick to about a minute.
+
+}  // namespace
 
 void Pair::Impl::stand_by() {
   if (following && now_ms - following->heard_ms > peer_timeout_ms(following->is_complete || following->sequence == 0))
     lose_primary("the primary timed out", true);
+  check_stores();
   if (following) {
     acknowledge();
     const bool is_named = known.row && known.row->standby == following->copy;
     if (may_query_etcd(is_named || !following->is_complete ? config.silence_ms : tick_ms())) poll_etcd();
     return;
   }
-  if (is_asking) return;
+  if (is_asking || incoming || role == Role::resigned) return;
   if (std::exchange(freshness, Freshness::stale) == Freshness::fresh) {
     const auto noted = record_divergence();
     return act_on(noted ? decide(candidate, known.row) : Decision{.failure_reason = noted.error().text});
@@ -26,7 +31,7 @@ void Pair::Impl::stand_by() {
 
 void Pair::Impl::acknowledge() {
   if (std::exchange(following->acknowledged, following->sequence) < following->sequence)
-    ReplicationWire::notify(*dialed, Stored{{following->copy}, following->sequence});
+    ReplicationWire::notify(*dialed, Stored{{following->copy}, following->sequence, is_verifying(), own_obstacle()});
 }
 
 // A term has one primary. If etcd assigns this database's term to another database, etcd was restored and the two have
@@ -65,6 +70,7 @@ void Pair::Impl::act_on(Decision decision) {
       role.compare_exchange_strong(starting, Role::standby);
       if (!dialed)
         return static_cast<void>(failure_reason = fmt::format("no link to {}, the last primary", known.row->primary));
+      if (now_ms < follow_after_ms) break;
       following = {.copy = prng.next() | 1, .heard_ms = now_ms, .offered = holdings()};
       testify();
       const bool keeps_tries = !config.trie_bytes.empty();
@@ -92,6 +98,10 @@ void Pair::Impl::claim(PairRow row) {
   const bool is_promoted = candidate.promoted_over == (known.row ? known.row->life : 0);
   promoted_generation = is_promoted ? std::optional(next_generation()) : std::nullopt;
   if (!may_lead()) return;
+  if (candidate.lost_copy != 0 && is_obstacle_certain) {
+    wait_because(own_obstacle());
+    return;
+  }
   // A standby that takes over from its primary need not wait for witnesses.
   if (!is_promoted && candidate.lost_copy == 0 && now_ms - opened_ms < config.inquiry_ms) return;
   // A restart trusts the databases that etcd names, so acknowledged writes must reach the disk first.
@@ -111,6 +121,7 @@ void Pair::Impl::claim(PairRow row) {
 Result<void> Pair::Impl::become_primary() {
   tries.finish();  // Its writes are not replicated, so they must end before a standby can follow.
   tries_copy = 0;
+  if (scrubber) scrubber->stop();
   Lineage lineage = replicator->lineage();
   if (promoted_generation) lineage.generation = *promoted_generation;
   for (auto& [name, history] : lineage.databases) {
@@ -146,12 +157,13 @@ void Pair::Impl::handle_input(ReceivedRows& received) {
 void Pair::Impl::handle_input(TriesFailed& failed) {
   if (failed.copy != tries_copy) return;
   tries_copy = 0;
-  if (failed.error.code != Code::io) trie_damage = "the standby " + failed.error.text;
+  if (failed.error.code != Code::io) damage = "the standby " + failed.error.text;
   if (following) end_copy(failed.error);
 }
 
 void Pair::Impl::end_copy(const Error& error) {
   ReplicationWire::notify(*dialed, End{{following->copy}, error.text});
+  discard_incoming();
   lose_primary(error.text, false);
 }
 
@@ -161,6 +173,7 @@ Result<void> Pair::Impl::apply(const ReceivedRows& received) {
     return fail(Code::bad_frame, "a replication message was lost or too large");
   if (head.sequence == 1) TRY(head.catches_up ? begin_catch_up(head) : begin_copy(head));
   if (head.store >= following->stores.size()) return fail(Code::bad_frame, "the primary sent an unknown database");
+  if (incoming) return apply_to_incoming(received);
   const auto& [name, store] = following->stores[head.store];
   auto paused = replicator->pause_writes(name);
   TRY(apply_rows(*store, received));
@@ -193,6 +206,9 @@ Result<void> Pair::Impl::complete_copy(const Rows& last) {
     TRY(write_mark(*stores.at(group), mark));
   }
   if (last.omits_checkpoints.value_or(false)) start_tries();
+  failed_copy_count = 0;
+  following->is_copying = false;
+  start_scrubbing(true);
   return {};
 }
 
@@ -200,34 +216,24 @@ Result<void> Pair::Impl::complete_copy(const Rows& last) {
 void Pair::Impl::start_tries() {
   if (tries_copy != 0) return;
   tries.discard();
-  tries_copy = following->copy;
+  tries_copy = following ? following->copy : 1;
   tries.start(tries_copy);
 }
 
-// The groups' marks are written first, because they also say that the attached databases are incomplete.
-Result<void> Pair::Impl::begin_copy(const Rows& first) {
-  tries.discard();
-  tries_copy = 0;
-  const Lineage primary = first.lineage.value_or(Lineage());
-  const auto attached = first.attached.value_or(std::vector<std::string>());
-  TRY(set_aside(primary, attached));
-  copy_reason = printable(first.copy_reason.substr(0, 500));
-  log.info("copying all databases from {}, because {}", known.row->primary, copy_reason);
-  testimonies.clear();
-  TRY(write_group_histories(primary, StoreMark::State::incomplete));
-  trie_damage.clear();
-  following->stores.assign(stores.begin(), stores.end());
-  if (config.attachments) TRY(adopt_attachments(attached));
-  return write_attached_histories(primary);
-}
-
-Result<void> Pair::Impl::adopt_attachments(const std::vector<std::string>& names) {
+Result<void> Pair::Impl::discard_attachments_except(const std::vector<std::string>& names) {
   for (const std::string& name : config.attachments->list()) {
     if (std::ranges::count(names, name) > 0) continue;
     replicator->detach(name);
     TRY(config.attachments->discard(name));
   }
+  return {};
+}
+
+Result<void> Pair::Impl::adopt_attachments(const std::vector<std::string>& names) {
+  TRY(discard_attachments_except(names));
+  const std::size_t open_count = replicator->attached().size();
   for (const std::string& name : names) TRY(attach(name));
+  if (names.size() > open_count) start_scrubbing(now_ms < scrub_awaited_until_ms);
   const Stores attached = replicator->attached();
   for (const std::string& name : names) following->stores.emplace_back(name, attached.at(name));
   return {};
@@ -245,6 +251,10 @@ void Pair::Impl::lose_primary(const std::string& why, bool may_take_over) {
     candidate.lost_copy = following->copy;
     asked_ms = now_ms - tick_ms();
   }
+  if (incoming && !incoming->is_complete) discard_incoming();
+  // The cause may be damage or a full disk, and each attempt reads the primary's databases again.
+  if (config.staging && following->is_copying && !incoming && !may_take_over)
+    follow_after_ms = now_ms + (tick_ms() << std::min(failed_copy_count++, kRetryDoublingsMax));
   following.reset();
   renew_pulse();
   freshness = Freshness::stale;

@@ -32,7 +32,7 @@ SharedStore Pair::Impl::store_of(const std::string& database) const {
 }
 
 Holdings Pair::Impl::holdings() const {
-  if (!trie_damage.empty()) return {.copy_reason = trie_damage};
+  if (!damage.empty()) return {.copy_reason = damage};
   for (const auto& [group, mark] : candidate.stores) {
     if (mark.term == 0) return {.copy_reason = fmt::format("the standby's database of {} is new or restored", group)};
     if (mark.state == StoreMark::State::incomplete) return {.copy_reason = "the previous copy was interrupted"};

@@ -78,7 +78,14 @@ struct Rows : CopyMessage {
 
 struct Stored : CopyMessage {  // from the standby
   std::uint64_t sequence = 0;
-  static void fields(auto& self, auto&& field) { field(1, self.copy), field(2, self.sequence); }
+  bool is_verifying = false;  // The standby has yet to finish reading its databases back.
+  std::string obstacle = {};  // Why the standby could not serve after a takeover, if there is a reason.
+  static void fields(auto& self, auto&& field) {
+    field(1, self.copy);
+    field(2, self.sequence);
+    field(3, self.is_verifying);
+    field(4, self.obstacle);
+  }
 };
 
 struct End : CopyMessage {  // from either
@@ -119,12 +126,14 @@ struct SettingsOffer {
   std::vector<OfferedSetting> settings = {};
   std::vector<std::string> revocation_lists = {};  // The text of each crl.pem.
   Fingerprints fingerprints = {};                  // Of the files that a takeover needs, whether shared or not.
+  std::vector<Bytes> topic_lists = {};             // The signed access lists of private AMOP topics.
   bool operator==(const SettingsOffer&) const = default;
   static void fields(auto& self, auto&& field) {
     field(1, self.is_primary);
     field(2, self.settings);
     field(3, self.revocation_lists);
     field(4, self.fingerprints);
+    field(5, self.topic_lists);
   }
 };
 

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
+#include "base/text_encoding.hpp"
 #include "node/failover/pair_private.hpp"
-#include "node/failover/problem_subjects.hpp"
 
 namespace hanse::failover {
 namespace {
@@ -61,7 +61,6 @@ Error explain_etcd_error(const Error& error, bool is_rejected_write) {
 
 Pair::Impl::Impl(PairConfig given, Stores opened, Etcd client, node::Runtime& threads, Registry& metrics, Log lines)
     : config(std::move(given)),
-      stores(std::move(opened)),
       etcd(std::move(client)),
       runtime(threads),
       log(std::move(lines)),
@@ -72,11 +71,13 @@ Pair::Impl::Impl(PairConfig given, Stores opened, Etcd client, node::Runtime& th
       sent_metric(metrics.counter("hanse_standby_sent_bytes_total", "Bytes of keys and values sent to the standby.")),
       full_copy_metric(metrics.counter("hanse_standby_full_copies_total",
                                        "Times that the standby could not catch up, and was sent all databases.")),
-      replicator(std::make_shared<Replicator>(stores, config.range_bytes, kWindowBytes, config.log_bytes)),
+      replicator(std::make_shared<Replicator>(opened, config.range_bytes, kWindowBytes, config.log_bytes)),
       inbox(std::make_shared<Inbox>(kInboxMax)),
       pulse(std::make_shared<Pulse>(kSilencesPerStall * config.silence_ms, config.disk_bytes)),
-      tries(runtime, *replicator, stores, config.trie_bytes,
+      tries(runtime, *replicator, config.trie_bytes,
             [this](std::uint64_t copy, const Error& error) { inbox->push_answer(TriesFailed{copy, error}); }),
+      scrubber(config.staging ? std::make_unique<Scrubber>(runtime, config.staging->verify_next) : nullptr),
+      stores(std::move(opened)),
       prng(config.seed),
       candidate{
           .name = config.name, .life = prng.next() | 1, .founds = config.founds, .promoted_over = config.promoted_over},
@@ -102,6 +103,8 @@ std::chrono::milliseconds Pair::Impl::turn() {
 void Pair::Impl::handle_input(Dialed& made) {
   if (following) lose_primary("the link was closed", true);
   dialed = std::move(made.channel);
+  follow_after_ms = 0;
+  failed_copy_count = 0;
   testify();
 }
 
@@ -121,6 +124,12 @@ void Pair::Impl::handle_input(End& end) {
 void Pair::Impl::handle_input(Alive& alive) {
   if (standby && alive.copy == standby->copy) standby->heard_ms = now_ms;
   if (following && alive.copy == following->copy) following->heard_ms = now_ms;
+}
+
+// The standby acknowledges the heartbeat only after it has received what precedes it.
+void Pair::Impl::handle_input(DeliveryAwaited& awaited) {
+  if (standby && !standby->is_lost) replicator->send_heartbeat();
+  replicator->when_replicated(std::move(awaited.then));
 }
 
 void Pair::Impl::renew_pulse() {
@@ -198,36 +207,57 @@ void Pair::Impl::add_etcd_problem(std::vector<port::Problem>& found) const {
                    etcd_went_back ? kEtcdLostData : ""});
 }
 
-void Pair::Impl::publish() {
+std::string Pair::Impl::own_obstacle() const {
+  const std::lock_guard lock(mutex);
+  return obstacle.empty() ? scrub_error : obstacle;
+}
+
+std::optional<port::Problem> Pair::Impl::find_standby_problem() const {
+  using port::Severity;
+  const bool leads = role == Role::primary;
+  const auto problem = [&](Severity of_primary, const std::string& why, std::string fix, const char* subject = "") {
+    return port::Problem{port::ProblemKind::failover, leads ? of_primary : Severity::not_ready,
+                         "the standby cannot take over: " + why, std::move(fix), subject};
+  };
+  if (is_stale)
+    return port::Problem{port::ProblemKind::failover, Severity::not_ready, "cannot become primary: " + failure_reason,
+                         "a disk or etcd was rolled back; see docs/operate/runbooks/sites.md#stale-process"};
   const Replicator::Status sent = replicator->status();
   const std::uint64_t copy = following ? following->copy : sent.copy;
-  const bool is_in_sync = copy != 0 && known.row && known.row->standby == copy, leads = role == Role::primary;
+  if (copy == 0 || (following && following->sequence == 0)) {
+    if (incoming) return problem(Severity::warning, "it is verifying its databases", "wait");
+    return problem(Severity::warning,
+                   failure_reason.empty() ? "it is not replicating from the primary" : failure_reason,
+                   leads                   ? "start the pair's other process, or run `hanse doctor` on it"
+                   : failed_copy_count > 0 ? fmt::format("see {}", kFailedCopyRunbook)
+                                           : "see docs/operate/runbooks/sites.md#no-primary");
+  }
+  if (const std::string why = leads ? printable(replicator->obstacle().substr(0, 1'000)) : own_obstacle(); !why.empty())
+    return problem(Severity::error, why,
+                   "correct that on the standby's machine; `hanse site sync` copies files from a local node",
+                   kUnfitStandby);
+  if (!known.row || known.row->standby != copy)
+    return problem(Severity::warning,
+                   copy_reason.empty() ? "it is catching up, or etcd does not list it as in sync yet"
+                                       : "it is still copying all databases, because " + copy_reason,
+                   "wait");
+  if (leads ? sent.is_verifying : is_verifying())
+    return problem(Severity::warning, "it is verifying its databases", "wait");
+  return std::nullopt;
+}
+
+void Pair::Impl::publish() {
+  auto of_standby = find_standby_problem();
   term_metric.set(known.row ? static_cast<double>(known.row->term) : 0);
-  primary_metric.set(leads ? 1 : 0);
-  in_sync_metric.set(is_in_sync ? 1 : 0);
-  lag_metric.set(static_cast<double>(sent.unacknowledged_bytes));
+  primary_metric.set(role == Role::primary ? 1 : 0);
+  in_sync_metric.set(of_standby ? 0 : 1);
+  lag_metric.set(static_cast<double>(replicator->status().unacknowledged_bytes));
   const std::uint64_t sent_bytes = replicator->sent_bytes();
   sent_metric.add(sent_bytes - std::exchange(published_sent_bytes, sent_bytes));
 
-  using port::Severity;
   std::vector<port::Problem> found;
   add_etcd_problem(found);
-  if (is_stale) {
-    found.push_back({port::ProblemKind::failover, Severity::not_ready, "cannot become primary: " + failure_reason,
-                     "a disk or etcd was rolled back; see docs/operate/runbooks/sites.md#stale-process"});
-  } else if (!is_in_sync) {
-    const bool copies = following ? following->sequence > 0 : copy != 0;
-    const std::string progress = copy_reason.empty() ? "it is catching up, or etcd does not list it as in sync yet"
-                                                     : "it is still copying all databases, because " + copy_reason;
-    const std::string why = copies                   ? progress
-                            : failure_reason.empty() ? "it is not replicating from the primary"
-                                                     : failure_reason;
-    found.push_back({port::ProblemKind::failover, leads ? Severity::warning : Severity::not_ready,
-                     "the standby cannot take over: " + why,
-                     copies  ? "wait"
-                     : leads ? "start the pair's other process, or run `hanse doctor` on it"
-                             : "see docs/operate/runbooks/sites.md#no-primary"});
-  }
+  if (of_standby) found.push_back(std::move(*of_standby));
   const std::lock_guard lock(mutex);
   problems = std::move(found);
 }
@@ -242,6 +272,8 @@ void Pair::stop() {
   impl_->inbox->stop();
   impl_->renew_pulse();
   impl_->tries.discard();
+  impl_->discard_incoming();
+  if (impl_->scrubber) impl_->scrubber->stop();
   impl_->replicator->end();
 }
 
@@ -263,10 +295,14 @@ Result<std::unique_ptr<Pair>> Pair::open(PairConfig config, Stores stores, Etcd 
   }
   // All are attached before a standby can follow, because the standby discards those that are not.
   if (impl->config.attachments)
-    for (const std::string& name : impl->config.attachments->list())
-      if (const auto opened = impl->attach(name); !opened)
-        impl->log.error("cannot open the database {}: {}", name, opened.error().text);
+    for (const std::string& name : impl->config.attachments->list()) {
+      const auto opened = impl->attach(name);
+      if (opened) continue;
+      impl->log.error("cannot open the database {}: {}", name, opened.error().text);
+      if (opened.error().code == Code::corrupt) impl->damage = "the standby cannot open its database of " + name;
+    }
   TRY(impl->load_histories());
+  impl->start_scrubbing(true);
   impl->inbox->start(runtime, node::StrandKind::failover, [self = impl.get()] { return self->turn(); });
   return std::unique_ptr<Pair>(new Pair(std::move(impl)));
 }
@@ -305,6 +341,18 @@ void Pair::detach(const std::string& name) {
 }
 
 Stores Pair::attached() const { return impl_->replicator->attached(); }
+
+Stores Pair::groups() const { return impl_->replicator->groups(); }
+
+void Pair::when_delivered(std::move_only_function<void()> then) {
+  impl_->inbox->push_answer(DeliveryAwaited{std::move(then)});
+}
+
+void Pair::set_obstacle(std::string why, bool is_certain) {
+  const std::lock_guard lock(impl_->mutex);
+  impl_->is_obstacle_certain = is_certain;
+  impl_->obstacle = std::move(why);
+}
 
 void Pair::when_replicated(std::move_only_function<void()> then) {
   impl_->replicator->when_replicated(std::move(then));

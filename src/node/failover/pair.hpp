@@ -14,6 +14,7 @@
 #include "base/log.hpp"
 #include "base/metrics.hpp"
 #include "node/failover/election.hpp"
+#include "node/failover/scrubber.hpp"
 #include "node/runtime/runtime.hpp"
 #include "protocol/ports/health_port.hpp"
 
@@ -33,6 +34,17 @@ struct Attachments {
   std::function<Result<void>(const std::string& name)> discard;
 };
 
+// Holds a standby's full copy beside its databases, until the copy replaces them (incoming_copy.cpp). The functions
+// that take databases close them, and first wait for other threads to release them.
+struct Staging {
+  // Creates an empty database beside the named one. It must validate the name, which may come from the other process.
+  std::function<Result<SharedStore>(const std::string& name)> create;
+  std::function<Result<void>(Stores created)> discard;
+  // Replaces the databases with those that were created, and opens these. A crash leaves all old or all new ones.
+  std::function<Result<Stores>(Stores old, Stores created)> install;
+  Scrubber::VerifyNext verify_next;
+};
+
 struct PairConfig {
   std::string name;
   std::string identity;  // See Follow::identity.
@@ -49,9 +61,8 @@ struct PairConfig {
   std::map<std::string, std::size_t> trie_bytes = {};
   std::function<std::uint64_t()> disk_bytes = {};  // See Pulse.
   std::size_t log_bytes = 0;                       // The size of the catch-up log.
+  std::optional<Staging> staging = {};  // Without it, a full copy overwrites the databases, and nothing verifies them.
 };
-
-using Stores = std::map<std::string, std::shared_ptr<kv::KvStore>>;  // by group or name; see SharedStore
 
 class Pair {
  public:
@@ -78,9 +89,17 @@ class Pair {
   // they change the set of databases, the standby must reconnect. Errors: those of Attachments::open.
   Result<std::unique_ptr<kv::KvStore>> attach(const std::string& name);
   void detach(const std::string& name);
-  Stores attached() const;  // Writes to the returned databases are not replicated.
+  // Writes to the databases that these return are not replicated. Release them soon, because a full copy closes them.
+  Stores attached() const;
+  Stores groups() const;
   // Like KvStore::when_replicated(), for all databases and for changes to their set.
   void when_replicated(std::move_only_function<void()> then);
+  // Does the same, and also waits until the standby has received all that was sent on the link before the call.
+  void when_delivered(std::move_only_function<void()> then);
+  // Sets why this process could not serve after a takeover, or an empty text. Both processes then report that the
+  // standby cannot take over. It still tries, unless `is_certain`: after a failed takeover, the former primary could
+  // not resume.
+  void set_obstacle(std::string why, bool is_certain);
   bool has_unsent_rows() const;  // True if an in-sync standby has yet to acknowledge some rows.
   std::vector<port::Problem> problems() const;
 

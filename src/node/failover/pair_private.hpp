@@ -1,12 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
 // The state of a Pair. pair.cpp implements its strand and etcd requests; as_standby.cpp and as_primary.cpp implement
-// the two roles, catch_up.cpp the return of a standby, and stale_copies.cpp the checks against rolled-back databases.
+// the two roles, catch_up.cpp and incoming_copy.cpp the return of a standby, and stale_copies.cpp the checks against
+// rolled-back databases.
 #pragma once
 
 #include "base/prng.hpp"
 #include "node/failover/apply_rows.hpp"
 #include "node/failover/pair.hpp"
+#include "node/failover/problem_subjects.hpp"
 #include "node/failover/pulse.hpp"
 #include "node/failover/replicator.hpp"
 #include "node/failover/standby_tries.hpp"
@@ -27,12 +29,15 @@ struct Asked {
   Follow follow;
 };
 struct Acknowledged {};  // Only wakes the strand.
+struct DeliveryAwaited {
+  std::move_only_function<void()> then;
+};
 struct TriesFailed {
   std::uint64_t copy = 0;
   Error error;
 };
 using Input = std::variant<Dialed, Unlinked, Asked, Acknowledged, ReceivedRows, End, Alive, TriesFailed, Testimony,
-                           Result<Revision>>;
+                           Result<Revision>, DeliveryAwaited>;
 using Inbox = node::StrandQueue<Input>;
 
 // Returns the reason if the witness has seen a write that `own` lacks.
@@ -56,6 +61,7 @@ struct Pair::Impl {
   void handle_input(Acknowledged&) {}
   void handle_input(End& end);
   void handle_input(Alive& alive);
+  void handle_input(DeliveryAwaited& awaited);
   void renew_pulse();
   void handle_input(Result<Revision>& answer);
   void query_etcd(std::optional<PairRow> put);
@@ -65,6 +71,9 @@ struct Pair::Impl {
   bool may_query_etcd(TimeMs every_ms) const { return !is_asking && now_ms - asked_ms >= every_ms; }
   Result<void> attach(const std::string& name);  // Does nothing if the database is already attached.
   void publish();
+  std::string own_obstacle() const;  // This and the next are what a standby sends in Stored.
+  bool is_verifying() const { return incoming.has_value() || now_ms < scrub_awaited_until_ms; }
+  std::optional<port::Problem> find_standby_problem() const;  // Returns nothing only if the standby could take over.
   TimeMs tick_ms() const { return config.silence_ms / 8; }
   // The timeout is longer during the initial transfer: the standby reads as much as it writes, and blocks nothing.
   TimeMs peer_timeout_ms(bool is_complete) const { return config.silence_ms * (is_complete ? 1 : 10); }
@@ -77,7 +86,6 @@ struct Pair::Impl {
   bool may_lead();  // Returns false if a witness objects, and reports that.
   void claim(PairRow row);
   Result<void> become_primary();
-  Result<void> begin_copy(const Rows& first);
   void handle_input(ReceivedRows& received);
   void handle_input(TriesFailed& failed);
   void acknowledge();
@@ -86,8 +94,22 @@ struct Pair::Impl {
   Result<void> complete_copy(const Rows& last);
   void start_tries();
   Result<void> adopt_attachments(const std::vector<std::string>& names);
+  Result<void> discard_attachments_except(const std::vector<std::string>& names);
   Result<void> sync_attachments();
   void lose_primary(const std::string& why, bool may_take_over);
+
+  // ---- incoming_copy.cpp
+  Stores all_stores() const;  // Of the groups, and attached.
+  bool is_half_copied() const;
+  Result<void> begin_copy(const Rows& first);
+  Result<void> begin_incoming(const Lineage& primary, const std::vector<std::string>& attached);
+  Result<void> apply_to_incoming(const ReceivedRows& received);
+  void discard_incoming();
+  Result<void> write_incoming_marks(const Stores& copies) const;
+  Result<void> install_incoming();
+  void finish_incoming(Result<void> verified);
+  void start_scrubbing(bool is_awaited);
+  void check_stores();  // Acts on the scrubber's outcome. The process may have resigned afterwards.
 
   // ---- catch_up.cpp
   Holdings holdings() const;
@@ -105,6 +127,8 @@ struct Pair::Impl {
 
   // ---- stale_copies.cpp
   Result<void> load_histories();
+  StoreMark mark_for(const std::string& group, const History& history, std::uint64_t generation,
+                     StoreMark::State state) const;
   // These store the histories in `lineage`, and unknown ones for the databases that it lacks.
   Result<void> write_group_histories(const Lineage& lineage, StoreMark::State state);
   Result<void> write_attached_histories(const Lineage& lineage);
@@ -116,7 +140,6 @@ struct Pair::Impl {
   Result<void> set_aside(const Lineage& primary, const std::vector<std::string>& attached);
 
   const PairConfig config;
-  const Stores stores;  // of the groups
   const Etcd etcd;
   node::Runtime& runtime;
   const Log log;
@@ -126,8 +149,10 @@ struct Pair::Impl {
   const std::shared_ptr<Inbox> inbox;  // Shared with link endpoints and etcd callbacks.
   const std::shared_ptr<Pulse> pulse;  // Shared with link endpoints.
   StandbyTries tries;
+  const std::unique_ptr<Scrubber> scrubber;  // Null without PairConfig::staging.
 
   // ---- Used only on the strand.
+  Stores stores;  // of the groups
   Prng prng;
   Candidate candidate;
   TimeMs now_ms = 0, asked_ms = 0;
@@ -143,9 +168,12 @@ struct Pair::Impl {
   std::string copy_reason;  // Why the current copy is a full transfer. Empty for a catch-up.
   std::uint64_t published_sent_bytes = 0;
   std::uint64_t tries_copy = 0;  // The copy that started the tries, or 0 if they are not running.
-  std::string trie_damage;       // An error that only a full transfer can repair.
-  bool etcd_went_back = false;   // etcd's last response had a lower revision than this primary knew.
-  bool is_stale = false;         // Only a witness keeps this process from leading.
+  std::string scrub_error;       // Why the databases cannot be read, if the cause is not damage.
+  TimeMs scrub_awaited_until_ms = 0, follow_after_ms = 0;
+  unsigned failed_copy_count = 0;  // Since the last complete copy or new link.
+  std::string damage;              // An error that only a full transfer can repair.
+  bool etcd_went_back = false;     // etcd's last response had a lower revision than this primary knew.
+  bool is_stale = false;           // Only a witness keeps this process from leading.
   const TimeMs opened_ms;
   TimeMs recorded_ms;                                 // When the progress in etcd was last brought up to date.
   std::map<std::string, ProgressReport> testimonies;  // The latest of each witness.
@@ -155,10 +183,19 @@ struct Pair::Impl {
   struct Following {
     std::uint64_t copy = 0, sequence = 0, acknowledged = 0;
     bool is_complete = false;
+    bool is_copying = false;  // A full copy has begun, and is not in use yet.
     TimeMs heard_ms = 0;
     std::vector<std::pair<std::string, SharedStore>> stores = {};  // In the primary's order, with the attached ones.
     Holdings offered = {};
   };
+  struct Incoming {
+    Lineage lineage;  // In the order of Following::stores.
+    std::vector<std::string> attached;
+    Stores stores = {};
+    std::map<std::string, StoreMark> marks = {};
+    bool is_complete = false, omits_checkpoints = false;
+  };
+  std::optional<Incoming> incoming;  // Once it is complete, it outlasts `following`.
   ChannelPtr dialed;
   std::optional<Following> following;
   // A decision may use only a value that was requested from etcd after the last copy ended.
@@ -176,11 +213,12 @@ struct Pair::Impl {
 
   // ---- for other threads
   std::atomic<Role> role = Role::starting;
-  std::atomic<bool> must_record = false;
+  std::atomic<bool> must_record = false, is_obstacle_certain = false;
   std::atomic<std::uint64_t> led_term = 0;     // Set when the process becomes primary.
   std::atomic<std::uint64_t> timeline_id = 0;  // Adding 2 gives an unused one.
   mutable std::mutex mutex;
   std::vector<port::Problem> problems;
+  std::string obstacle;  // See Pair::set_obstacle().
 };
 
 }  // namespace hanse::failover

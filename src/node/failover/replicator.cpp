@@ -4,6 +4,7 @@
 
 #include "base/plant.hpp"
 #include "node/failover/mark.hpp"
+#include "node/failover/problem_subjects.hpp"
 #include "storage/kv/format.hpp"
 #include "storage/ledger/trie_follower.hpp"
 
@@ -88,6 +89,19 @@ Stores Replicator::attached() const {
   for (const DatabasePtr& database : databases_)
     if (!database->name.empty()) all[database->name] = database->store;
   return all;
+}
+
+Stores Replicator::groups() const {
+  const std::lock_guard lock(mutex_);
+  Stores all;
+  for (const DatabasePtr& database : databases_)
+    if (database->name.empty()) all[database->group] = database->store;
+  return all;
+}
+
+void Replicator::set_store(const std::string& group, SharedStore store) {
+  const std::lock_guard lock(mutex_);
+  find(group)->store = std::move(store);
 }
 
 const Replicator::DatabasePtr& Replicator::find(const std::string& label) const {
@@ -270,7 +284,9 @@ Result<bool> Replicator::send_range() {
   held_.reset();
   if (!scanned) {
     channel_.reset();
-    return pass(scanned);
+    return fail(scanned.error(), "the primary's database of {} {}, so the standby keeps its own: {}; see {}",
+                database->label(), scanned.error().code == Code::corrupt ? "is damaged" : "cannot be read",
+                scanned.error().text, kFailedCopyRunbook);
   }
   Rows message{.range = std::pair(next_key_, end)};
   if (end == last) {
@@ -302,6 +318,8 @@ void Replicator::acknowledge(const Stored& stored) {
   {
     const std::lock_guard lock(mutex_);
     if (!channel_ || stored.copy != status_.copy || stored.sequence > status_.sent) return;
+    status_.is_verifying = stored.is_verifying;
+    obstacle_ = stored.obstacle;
     for (; status_.acknowledged < stored.sequence; ++status_.acknowledged) {
       const Unacknowledged& message = unacknowledged_.front();
       status_.unacknowledged_bytes -= message.bytes;
@@ -351,6 +369,7 @@ void Replicator::end() {
   channel_.reset();
   next_missed_.reset();
   status_.copy = 0;
+  obstacle_.clear();
   status_.is_in_sync = false;
   status_.unacknowledged_bytes = 0;
   status_.is_window_full = false;
@@ -373,6 +392,11 @@ void Replicator::release() {
 Replicator::Status Replicator::status() const {
   const std::lock_guard lock(mutex_);
   return status_;
+}
+
+std::string Replicator::obstacle() const {
+  const std::lock_guard lock(mutex_);
+  return obstacle_;
 }
 
 std::string Replicator::copy_reason() const {

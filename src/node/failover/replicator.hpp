@@ -25,12 +25,10 @@
 #include <mutex>
 
 #include "node/failover/catch_up_log.hpp"
+#include "node/failover/shared_store.hpp"
 #include "storage/kv/kv_store.hpp"
 
 namespace hanse::failover {
-
-using SharedStore = std::shared_ptr<kv::KvStore>;  // Shared with a group's ledger, whose readers may outlive the pair.
-using Stores = std::map<std::string, SharedStore>;
 
 inline constexpr std::size_t kWindowBytes = 64U << 20;
 
@@ -47,7 +45,9 @@ class Replicator : public std::enable_shared_from_this<Replicator> {
               LogTail tail = {});
   void detach(const std::string& name);
   Stores attached() const;
-  void when_replicated(std::move_only_function<void()> then);  // See KvStore::when_replicated().
+  Stores groups() const;
+  void set_store(const std::string& group, SharedStore store);  // Only on a standby, while nothing writes.
+  void when_replicated(std::move_only_function<void()> then);    // See KvStore::when_replicated().
 
   // These name a database by its group or its attached name. The setters do not write to it.
   Lineage lineage() const;
@@ -82,8 +82,10 @@ class Replicator : public std::enable_shared_from_this<Replicator> {
     bool is_outdated = false;     // A database was attached or detached during this copy. The owner must call end().
     bool is_window_full = false;  // Writes wait for an acknowledgement, or for end().
     bool omits_checkpoints = false;
+    bool is_verifying = false;  // See Stored.
   };
   Status status() const;
+  std::string obstacle() const;      // See Stored.
   std::string copy_reason() const;   // Why the last copy began with a full transfer. Empty after a catch-up.
   std::uint64_t sent_bytes() const;  // The keys and values of all copies.
 
@@ -91,7 +93,7 @@ class Replicator : public std::enable_shared_from_this<Replicator> {
   class Store;
   struct Database {
     const std::string name;  // Empty for a group.
-    const SharedStore store;
+    SharedStore store;
     const std::string group = {};
     std::mutex writing = {};  // Ensures that a range never includes an unsent batch.
     // The replicator's mutex_ guards the rest.
@@ -155,7 +157,7 @@ class Replicator : public std::enable_shared_from_this<Replicator> {
   std::uint64_t generation_ = 0, sent_bytes_ = 0;
   CatchUpLog log_;
   std::optional<std::uint64_t> next_missed_;  // The index in the log at which a catch-up continues.
-  std::string copy_reason_;
+  std::string copy_reason_, obstacle_;
   std::deque<Unacknowledged> unacknowledged_;
   // Batches newer than the range being read. They are sent after the range, which would otherwise overwrite them.
   std::optional<std::vector<Held>> held_;

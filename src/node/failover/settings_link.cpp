@@ -46,10 +46,19 @@ std::unique_ptr<site::Endpoint> SettingsLink::join(std::shared_ptr<port::Channel
   return std::make_unique<LinkEnd>(*this, std::move(channel), is_dialed, std::move(replication));
 }
 
-void SettingsLink::publish(const SettingsOffer& offer) {
+void SettingsLink::publish_topic_lists(const std::function<std::vector<Bytes>()>& read) {
   const std::lock_guard lock(mutex_);
+  std::vector<Bytes> lists = read();
+  if (lists == published_.topic_lists) return;
+  published_.topic_lists = std::move(lists);
+  for (const auto& channel : accepted_) ReplicationWire::notify(*channel, published_);
+}
+
+void SettingsLink::publish(SettingsOffer offer) {
+  const std::lock_guard lock(mutex_);
+  offer.topic_lists = published_.topic_lists;
   if (offer == published_) return;
-  published_ = offer;
+  published_ = std::move(offer);
   for (const auto& channel : accepted_) ReplicationWire::notify(*channel, published_);
 }
 

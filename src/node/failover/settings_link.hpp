@@ -21,7 +21,9 @@ class SettingsLink {
   // Returns an endpoint that passes all other messages on to `replication`. It must not outlive this object.
   std::unique_ptr<site::Endpoint> join(std::shared_ptr<port::Channel> channel, bool is_dialed,
                                        std::unique_ptr<site::Endpoint> replication);
-  void publish(const SettingsOffer& offer);      // Does nothing if the offer has not changed.
+  // These do nothing if the offer has not changed. Each keeps the part of the offer that the other one sets.
+  void publish(SettingsOffer offer);
+  void publish_topic_lists(const std::function<std::vector<Bytes>()>& read);  // No older lists follow newer ones.
   std::optional<SettingsOffer> take_received();  // Returns the newest offer once. It replaces any earlier one.
   bool is_linked() const;                        // Returns true while offers can arrive.
 

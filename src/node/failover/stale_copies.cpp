@@ -47,18 +47,25 @@ Result<void> Pair::Impl::load_histories() {
   return {};
 }
 
+StoreMark Pair::Impl::mark_for(const std::string& group, const History& history, std::uint64_t generation,
+                               StoreMark::State state) const {
+  StoreMark mark = candidate.stores.at(group);
+  mark.state = state;
+  mark.term = known.row->term;
+  mark.pair = known.row->pair;
+  mark.generation = generation;
+  mark.timelines = history.timelines;
+  mark.objection.reset();
+  return mark;
+}
+
 Result<void> Pair::Impl::write_group_histories(const Lineage& lineage, StoreMark::State state) {
   objection.reset();
   for (const auto& [group, store] : stores) {
     const History* found = lineage.find(group);
     const History history = found ? *found : unknown_history(known.row->term);
     StoreMark& mark = candidate.stores.at(group);
-    mark.state = state;
-    mark.term = known.row->term;
-    mark.pair = known.row->pair;
-    mark.generation = lineage.generation;
-    mark.timelines = history.timelines;
-    mark.objection.reset();
+    mark = mark_for(group, history, lineage.generation, state);
     const auto paused = replicator->pause_writes(group);
     TRY(write_mark(*store, mark, history.count));
     replicator->set_history(group, history);
@@ -130,15 +137,13 @@ void Pair::Impl::testify() {
 Result<void> Pair::Impl::set_aside(const Lineage& primary, const std::vector<std::string>& attached) {
   if (!config.set_aside) return {};
   const Lineage own = replicator->lineage();
-  const bool was_interrupted = std::ranges::any_of(
-      candidate.stores, [](const auto& one) { return one.second.state == StoreMark::State::incomplete; });
   Stores overwritten = stores;
   for (const auto& [name, store] : replicator->attached())
     if (std::ranges::count(attached, name) > 0) overwritten[name] = store;
   for (const auto& [name, store] : overwritten) {
     const Loss loss = loss_of(name, own, primary);
-    if (loss == Loss::none || (loss == Loss::unconfirmed && was_interrupted)) continue;
-    if (TRY(has_replicated_rows(*store))) TRY(config.set_aside(name, *store, loss));
+    if (loss == Loss::none || (loss == Loss::unconfirmed && is_half_copied())) continue;
+    if (has_replicated_rows(*store).value_or(true)) TRY(config.set_aside(name, *store, loss));
   }
   return {};
 }

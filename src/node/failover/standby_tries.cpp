@@ -10,10 +10,9 @@ constexpr std::chrono::milliseconds kAdvanceEvery{100};
 
 }  // namespace
 
-StandbyTries::StandbyTries(node::Runtime& runtime, Replicator& replicator, Stores stores,
+StandbyTries::StandbyTries(node::Runtime& runtime, Replicator& replicator,
                            std::map<std::string, std::size_t> cache_bytes, OnError on_error)
     : replicator_(replicator),
-      stores_(std::move(stores)),
       cache_bytes_(std::move(cache_bytes)),
       on_error_(std::move(on_error)),
       strand_(runtime.strand(node::StrandKind::execution, [this] { return turn(); })) {}
@@ -31,7 +30,8 @@ std::shared_ptr<StandbyTries::Followers> StandbyTries::current() {
 void StandbyTries::start(std::uint64_t copy) {
   const auto followers = std::make_shared<Followers>();
   followers->copy = copy;
-  for (const auto& [group, bytes] : cache_bytes_) followers->of_group.try_emplace(group, stores_.at(group), bytes);
+  const Stores stores = replicator_.groups();
+  for (const auto& [group, bytes] : cache_bytes_) followers->of_group.try_emplace(group, stores.at(group), bytes);
   {
     const std::lock_guard lock(mutex_);
     followers_ = followers;
@@ -83,7 +83,7 @@ Result<void> StandbyTries::advance(Followers& followers) {
     const auto advanced = follower.advance([&](const kv::WriteBatch& batch) -> Result<void> {
       const auto paused = replicator_.pause_writes(group);
       if (followers.has_ended) return fail(Code::refused, "the copy has ended");
-      return stores_.at(group)->write(batch, false);
+      return replicator_.groups().at(group)->write(batch, false);
     });
     if (!advanced)
       return fail(advanced.error(), "cannot update the state trie of group {}: {}", group, advanced.error().text);

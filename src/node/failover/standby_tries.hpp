@@ -2,7 +2,7 @@
 // Copyright the Hanse authors
 // Keeps a standby's state tries up to date (storage/ledger/trie_follower.hpp). It has a strand of its own, so no
 // acknowledgement waits for a trie. The tries start with a catch-up or after a full transfer, and end when a full
-// transfer overwrites the databases or the process becomes primary.
+// transfer begins or the process becomes primary.
 //
 // take() is thread-safe. Call the other functions on the pair's strand, or after that has stopped.
 #pragma once
@@ -18,8 +18,8 @@ class StandbyTries {
   using OnError = std::function<void(std::uint64_t copy, const Error& error)>;
 
   // It writes to a group's database only while it holds Replicator::pause_writes(). `on_error` runs on its strand.
-  StandbyTries(node::Runtime& runtime, Replicator& replicator, Stores stores,
-               std::map<std::string, std::size_t> cache_bytes, OnError on_error);
+  StandbyTries(node::Runtime& runtime, Replicator& replicator, std::map<std::string, std::size_t> cache_bytes,
+               OnError on_error);
   ~StandbyTries();
 
   void start(std::uint64_t copy);
@@ -39,7 +39,6 @@ class StandbyTries {
   Result<void> advance(Followers& followers);  // The caller holds `advancing`.
 
   Replicator& replicator_;
-  const Stores stores_;
   const std::map<std::string, std::size_t> cache_bytes_;
   const OnError on_error_;
   std::mutex mutex_;                      // Guards the next two.

@@ -6,24 +6,30 @@
 
 #include <random>
 
+#include "access/amop/amop.hpp"
+#include "access/amop/list_store.hpp"
 #include "access/auth/gate.hpp"
 #include "access/rpc/monitoring.hpp"
 #include "access/site/node_dialer.hpp"
 #include "access/site/service_listener.hpp"
 #include "base/hex.hpp"
 #include "base/utc_time.hpp"
+#include "codec/tars.hpp"
 #include "fabric/service/credentials.hpp"
 #include "node/failover/settings_link.hpp"
 #include "node/repair/patch.hpp"
 #include "node/settings/settings_sync.hpp"
+#include "node/stores/incoming_stores.hpp"
 #include "node/stores/open_store.hpp"
 #include "node/stores/promotion.hpp"
+#include "node/stores/recovery/backup.hpp"
 #include "node/stores/replaced_stores.hpp"
 #include "os/poll_until.hpp"
 #include "server/console/shared_data.hpp"
 #include "server/process/group_slot.hpp"
 #include "server/standby/channel_replicas.hpp"
 #include "server/standby/file_comparison.hpp"
+#include "storage/kv/damaged_store.hpp"
 
 namespace hanse::node {
 namespace {
@@ -52,7 +58,8 @@ std::optional<ConsoleData> console_data_of(const NodeConfig& config, console::Sh
 }  // namespace
 
 struct Failover::Impl {
-  Result<void> open_stores(const MemoryShare& memory);
+  Result<failover::Stores> open_stores(const MemoryShare& memory);
+  failover::Staging staging(const kv::StoreMemory& channel_memory) const;
   Result<void> add_channels(const kv::StoreMemory& memory);
   Result<void> open_links();
   void wait_for_first_role(const site::ProgressExchange& progress);
@@ -60,14 +67,20 @@ struct Failover::Impl {
   void report_package_error(const Error& error);
   bool sync_settings(bool is_loading);
   void compare_and_publish(bool is_loading);
+  void merge_topic_lists();
+  void publish_topic_lists();
 
   const NodeConfig& config;
   const auth::Gate& gate;
+  amop::ListStore& topic_lists;
   Runtime& runtime;
   Registry& metrics;
   const Log log;
-  failover::Stores stores = {};
-  std::map<std::string, std::string> folders = {};  // of the stores
+  std::map<std::string, std::string> folders = {};  // of the groups' databases
+  std::map<std::string, kv::StoreMemory> store_memory = {};
+  amop::Amop* amop = nullptr;
+  std::vector<Bytes> unmerged_lists = {};  // From the other process. Those that cannot be saved stay here.
+  std::string list_error = {};
   std::map<std::string, std::size_t> trie_bytes = {};
   std::string identity = {};
   std::optional<failover::Attachments> attachments = {};
@@ -92,7 +105,8 @@ struct Failover::Impl {
   rpc::MonitoringPort console = {};
 };
 
-Result<void> Failover::Impl::open_stores(const MemoryShare& memory) {
+Result<failover::Stores> Failover::Impl::open_stores(const MemoryShare& memory) {
+  failover::Stores stores;
   std::set<std::string> groups;
   for (const GroupFolder& group : config.groups) {
     if (group.status != GroupStatus::running) continue;
@@ -109,12 +123,24 @@ Result<void> Failover::Impl::open_stores(const MemoryShare& memory) {
     if (!store) return pass(store);
     stores[group.id] = std::move(*store);
     folders[group.id] = place.folder;
+    store_memory[group.id] = place.memory;
     if (!place.tikv) trie_bytes[group.id] = trie_cache_bytes(host);
     groups.insert(fmt::format("{} {} {}", group.id, to_hex(place.self), to_hex(config_hash(host.genesis.config))));
   }
   if (stores.empty()) return fail(Code::bad_config, "[failover] requires at least one running group");
   identity = fmt::format("{} {} {}", kv::kFormatVersion, std::to_underlying(config.storage), fmt::join(groups, " "));
-  return {};
+  return stores;
+}
+
+failover::Staging Failover::Impl::staging(const kv::StoreMemory& channel_memory) const {
+  const auto open = [this, channel_memory](const std::string& name,
+                                           const std::string& suffix) -> Result<failover::SharedStore> {
+    if (!folders.contains(name)) return open_replica({config.folder}, channel_memory, name, suffix);
+    auto store = TRY(kv::open_rocksdb(folders.at(name) + suffix, store_memory.at(name)));
+    if (suffix.empty()) kv::start_scrubbing(*store);
+    return store;
+  };
+  return staging_of(config, open);
 }
 
 // Checks the Fabric keys now, so that a takeover does not fail on them.
@@ -144,14 +170,39 @@ bool Failover::Impl::sync_settings(bool is_loading) {
   settings_synced_ms = now_ms;
   if (received) {
     access.receive(*received);
+    unmerged_lists = std::move(received->topic_lists);
     files.receive(std::move(received->fingerprints));
     settings.receive(std::move(*received));
   }
+  merge_topic_lists();
+  publish_topic_lists();
   const bool is_primary = is_leading && pair->role() == Pair::Role::primary;
   const bool has_changed = settings.update(is_primary, is_loading);
   files.update(now_ms, is_primary, settings_link.is_linked());
   compare_and_publish(is_loading);
   return has_changed;
+}
+
+// The lists are signed and versioned, so they flow in both directions, whatever [failover] sync_config says.
+void Failover::Impl::merge_topic_lists() {
+  list_error.clear();
+  for (Bytes& bytes : std::exchange(unmerged_lists, {})) {
+    const auto list = amop::decode_signed_list(bytes);
+    const auto is_new = list ? topic_lists.keep(*list) : pass(list);
+    const bool is_unsaved = !is_new && is_new.error().code == Code::io;
+    if (amop != nullptr && (is_unsaved || is_new.value_or(false))) amop->adopt_list(*list);
+    if (!is_unsaved) continue;
+    list_error = "it cannot save the access list of a private topic: " + is_new.error().text;
+    unmerged_lists.push_back(std::move(bytes));
+  }
+}
+
+void Failover::Impl::publish_topic_lists() {
+  settings_link.publish_topic_lists([this] {
+    std::vector<Bytes> encoded;
+    for (const amop::SignedList& list : topic_lists.lists()) encoded.push_back(tars::encode(list));
+    return encoded;
+  });
 }
 
 // The metric has the time before the files were read, so a command knows whether it covers the command's own writes.
@@ -165,7 +216,7 @@ void Failover::Impl::compare_and_publish(bool is_loading) {
   failover::SettingsOffer offer = settings.offer();
   offer.fingerprints = files.own();
   access.add_digests(offer.fingerprints);
-  settings_link.publish(offer);
+  settings_link.publish(std::move(offer));
 }
 
 Result<void> Failover::Impl::open_links() {
@@ -209,18 +260,18 @@ void Failover::Impl::expire_copies() {
     const auto room = one.second->disk_room();
     return room && room->lacks(true);
   };
-  expire_previous_stores(config, std::ranges::any_of(stores, lacks_room), log);
+  expire_previous_stores(config, std::ranges::any_of(pair->groups(), lacks_room), log);
 }
 
 Failover::Failover(std::unique_ptr<Impl> impl) : impl_(std::move(impl)) {}
 
 Result<std::unique_ptr<Failover>> Failover::start(const NodeConfig& config, const auth::Gate& gate,
-                                                  const MemoryShare& memory, const kv::StoreMemory& channel_memory,
-                                                  std::size_t log_bytes, Runtime& runtime, Registry& metrics,
-                                                  const Log& log) {
-  std::unique_ptr<Impl> impl(new Impl{config, gate, runtime, metrics, log.with("failover")});
+                                                  amop::ListStore& lists, const MemoryShare& memory,
+                                                  const kv::StoreMemory& channel_memory, std::size_t log_bytes,
+                                                  Runtime& runtime, Registry& metrics, const Log& log) {
+  std::unique_ptr<Impl> impl(new Impl{config, gate, lists, runtime, metrics, log.with("failover")});
   const auto promotion = TRY(read_promotion(config.folder));
-  TRY(impl->open_stores(memory));
+  failover::Stores stores = TRY(impl->open_stores(memory));
   TRY(impl->add_channels(channel_memory));
   // A start that fails at this port must not have named itself in etcd.
   TRY(net::check_port_is_free(config.site.listen_host, *config.failover.port));
@@ -240,9 +291,10 @@ Result<std::unique_ptr<Failover>> Failover::start(const NodeConfig& config, cons
                                .set_aside = std::bind_front(keep_replaced_store, config, impl->log),
                                .trie_bytes = impl->trie_bytes,
                                .disk_bytes = bytes_written_to_disk,
-                               .log_bytes = log_bytes},
-                              impl->stores, std::bind_front(&failover::EtcdClient::exchange, &etcd), runtime, metrics,
-                              impl->log));
+                               .log_bytes = log_bytes,
+                               .staging = impl->staging(channel_memory)},
+                              std::move(stores), std::bind_front(&failover::EtcdClient::exchange, &etcd), runtime,
+                              metrics, impl->log));
   TRY(impl->open_links());
   std::unique_ptr<Failover> started(new Failover(std::move(impl)));
   started->impl_->wait_for_first_role(started->progress_exchange());
@@ -261,7 +313,7 @@ Failover::~Failover() {
   impl_->dialer->stop();
   if (const auto saved = pair().save_log(); !saved)
     impl_->log.warn("cannot save the catch-up log, so the standby may need a full copy: {}", saved.error().text);
-  for (const auto& [group, store] : impl_->stores) store->settle();
+  for (const auto& [group, store] : pair().groups()) store->settle();
   for (const auto& [name, store] : pair().attached()) store->settle();
 }
 
@@ -295,12 +347,29 @@ bool Failover::sync_settings(bool is_loading) { return impl_->sync_settings(is_l
 
 void Failover::note_loaded_files() { impl_->compare_and_publish(true); }
 
-void Failover::set_load_error(std::string error) { impl_->files.set_load_error(std::move(error)); }
+void Failover::use_amop(amop::Amop* amop) { impl_->amop = amop; }
+
+void Failover::replicate_topic_lists(std::move_only_function<void()> then) {
+  impl_->publish_topic_lists();
+  pair().when_delivered(std::move(then));
+}
+
+void Failover::set_obstacle(const std::string& why, bool is_certain) {
+  pair().set_obstacle(why.empty() ? impl_->list_error : why, is_certain);
+}
+
+void Failover::answer_copy_requests() {
+  if (pair().role() >= Pair::Role::primary) return;
+  for (const auto& [group, store] : pair().groups()) {
+    const auto copy = std::bind_front(&kv::KvStore::copy_to, store.get());
+    if (const auto answered = answer_copy_request(impl_->folders.at(group), copy); !answered)
+      impl_->log.error("cannot copy the database of {}: {}", group, answered.error().text);
+  }
+}
 
 Result<void> Failover::start_leading() {
   if (const std::string names = impl_->files.unsafe_differences(); !names.empty())
     impl_->log.warn("becoming the primary, although these differ from the other process's: {}", names);
-  set_load_error("");
   impl_->is_leading = true;
   impl_->compare_and_publish(true);
   impl_->console_data.use(nullptr);
@@ -322,16 +391,16 @@ void Failover::replicate_packages() {
   if (const auto updated = impl_->packages->update(); !updated) impl_->report_package_error(updated.error());
 }
 
-// A primary's groups look after their stores themselves. A channel cannot reopen a database that the pair owns.
+// A primary's groups look after their stores themselves. A channel cannot reopen a database that the pair owns. A
+// damaged standby keeps running, and asks for a full copy.
 bool Failover::must_restart() {
   for (const auto& [name, store] : pair().attached())
     if (const auto broken = store->broken(); broken && broken->code == Code::io)
       if (takes_writes(ChannelFiles{impl_->config.folder}.copy_name())) return true;
   if (pair().role() >= Pair::Role::primary) return pair().role() == Pair::Role::resigned;
-  return std::ranges::any_of(impl_->stores, [this](const auto& one) {
+  return std::ranges::any_of(pair().groups(), [this](const auto& one) {
     const auto broken = one.second->broken();
-    const std::string& folder = impl_->folders[one.first];
-    return broken && takes_writes(folder) && (broken->code != Code::corrupt || give_up_store(folder, broken->text));
+    return broken && broken->code != Code::corrupt && takes_writes(impl_->folders.at(one.first));
   });
 }
 

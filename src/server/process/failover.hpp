@@ -10,6 +10,11 @@
 #include "node/failover/pair.hpp"
 #include "server/standby/stale_access.hpp"
 
+namespace hanse::amop {
+class Amop;
+class ListStore;
+}  // namespace hanse::amop
+
 namespace hanse::auth {
 class Gate;
 }
@@ -22,13 +27,13 @@ namespace hanse::node {
 
 class Failover {
  public:
-  // Returns once the first role is known or the wait for etcd ends. `config`, `gate`, `runtime` and `metrics` must
-  // outlive the object. `log_bytes` is the size of the catch-up log. Errors: those of open_store(), bad_certificate, io
-  // (names a port that is in use).
+  // Returns once the first role is known or the wait for etcd ends. `config`, `gate`, `lists`, `runtime` and `metrics`
+  // must outlive the object. `log_bytes` is the size of the catch-up log. Errors: those of open_store(),
+  // bad_certificate, io (names a port that is in use).
   static Result<std::unique_ptr<Failover>> start(const NodeConfig& config, const auth::Gate& gate,
-                                                 const MemoryShare& memory, const kv::StoreMemory& channel_memory,
-                                                 std::size_t log_bytes, Runtime& runtime, Registry& metrics,
-                                                 const Log& log);
+                                                 amop::ListStore& lists, const MemoryShare& memory,
+                                                 const kv::StoreMemory& channel_memory, std::size_t log_bytes,
+                                                 Runtime& runtime, Registry& metrics, const Log& log);
   ~Failover();  // Stop the groups first: the standby takes over when the link closes.
 
   failover::Pair& pair();
@@ -42,7 +47,10 @@ class Failover {
   void expire_copies();                           // Call it periodically; see expire_previous_stores().
   bool must_restart();                            // Returns true if the process has resigned or a database has failed.
   Result<void> reload_certificates();
-  void set_load_error(std::string error);  // Tells the primary why this standby could not load its files, if at all.
+  void use_amop(amop::Amop* amop);                                   // Like use_console().
+  void replicate_topic_lists(std::move_only_function<void()> then);  // Implements amop::KeptLists. Thread-safe.
+  void set_obstacle(const std::string& why, bool is_certain);        // See Pair::set_obstacle().
+  void answer_copy_requests();                  // Serves `hanse storage verify` while the process is a standby.
   std::vector<port::Problem> problems() const;  // Thread-safe.
 
   // Exchanges shared settings with the other process (settings_sync.hpp), and returns true if a file has changed, which

@@ -7,6 +7,7 @@
 #include "node/revocation/revocation_record.hpp"
 #include "node/stores/encrypted_node.hpp"
 #include "node/stores/folder_access.hpp"
+#include "node/stores/incoming_stores.hpp"
 #include "node/stores/promotion.hpp"
 #include "server/backup/channels.hpp"
 #include "server/fabric_pages/ca_pages.hpp"
@@ -112,13 +113,15 @@ void NodeProcess::Impl::start_amop(const NodeConfig& config, const Hash& process
   amop::Identity self{.chain_id = config.chain_id, .process = process};
   if (config.site.rpc_port) self.instance = read_be<std::uint64_t>(self.process.bytes.data()) | 1;
   hello.amop = self;
-  const bool on_disk = config.storage != StorageEngine::memory;
+  amop::KeptLists lists{&*topic_lists};
+  if (failover) lists.replicate = std::bind_front(&Failover::replicate_topic_lists, failover.get());
   amop.emplace(
       metrics, std::min(kDataBytesMax, config.gateway.frame_bytes_max - kBesideData),
       [this](const Hash& process, SharedBytes message) {
         to_gateway.use([&](gateway::PeerNetwork& open) { open.send_to_process(process, std::move(message)); });
       },
-      std::move(self), on_disk ? config.folder + "/amop" : "");
+      std::move(self), std::move(lists));
+  if (failover) failover->use_amop(&*amop);
 }
 
 Result<void> NodeProcess::Impl::start_gateway(const NodeConfig& config, std::shared_ptr<const net::TlsContext> tls) {
@@ -230,6 +233,9 @@ NodeProcess::~NodeProcess() = default;
 Result<void> NodeProcess::Impl::open_all(const NodeConfig& config) {
   if (config.groups.empty()) return fail(Code::bad_config, "a node needs at least one group");
   TRY(divide_memory(config));
+  const bool is_on_disk = config.storage != StorageEngine::memory;
+  if (is_on_disk) TRY(finish_incoming_stores(config));
+  topic_lists.emplace(is_on_disk ? config.folder + "/amop" : "", config.chain_id);
   TRY(check_encryption(config, log));
   if (is_encrypted(config)) key_service.emplace(keys_file_in(config.folder));
   TRY(access.emplace(settings, metrics, log).load());
@@ -246,19 +252,19 @@ Result<void> NodeProcess::Impl::open_all(const NodeConfig& config) {
     TRY(leave_pair_if_promoted(config, log));
     return serve(config);
   }
-  failover = TRY(Failover::start(settings, access->gate(), memory.of_group, channel_memory.database,
+  failover = TRY(Failover::start(settings, access->gate(), *topic_lists, memory.of_group, channel_memory.database,
                                  catch_up_log_mb << 20, threads, metrics, log));
   site_ports->exchange_progress(failover->progress_exchange());
   if (failover->pair().role() == failover::Pair::Role::primary) return lead();
   log.info("{} is on standby, running {}", config.name, config.rpc.client_version);
   takeover_check.update(settings, threads.steady_ms(), true);
+  failover->set_obstacle(takeover_check.obstacle(), takeover_check.has_busy_port());
   return serve_status();
 }
 
 Result<void> NodeProcess::Impl::serve_status() {
   return failover->serve_console([this] {
     auto found = access->gate().problems();
-    if (!is_leading) std::ranges::move(takeover_check.problems(), std::back_inserter(found));
     if (key_service) std::ranges::move(key_service->problems(), std::back_inserter(found));
     return found;
   });
@@ -356,7 +362,7 @@ Result<void> NodeProcess::follow_role() {
   if (impl_->is_leading && (!is_primary || impl_->failover->refusal() >= impl_->refusal)) return {};
   if (!is_primary) {
     impl_->takeover_check.update(impl_->settings, impl_->threads.steady_ms(), false);
-    impl_->failover->set_load_error(impl_->takeover_check.first_error());
+    impl_->failover->set_obstacle(impl_->takeover_check.obstacle(), impl_->takeover_check.has_busy_port());
     return {};
   }
   if (impl_->is_leading) {
@@ -382,6 +388,7 @@ bool NodeProcess::must_restart() {
 
 void NodeProcess::answer_copy_requests() {
   for (GroupSlot& group : impl_->groups) group.answer_copy_request();
+  if (impl_->failover) impl_->failover->answer_copy_requests();
   answer_channels_copy_request({config().folder}, impl_->fabric.get(), impl_->log);
 }
 

@@ -5,6 +5,7 @@
 #pragma once
 
 #include "access/amop/amop.hpp"
+#include "access/amop/list_store.hpp"
 #include "access/gateway/device_identity.hpp"
 #include "fabric/service/service.hpp"
 #include "net/tls/tls.hpp"
@@ -90,6 +91,7 @@ struct NodeProcess::Impl {
   std::optional<SitePorts> site_ports;
   site::Hello hello;  // to its services
   Threads threads;
+  std::optional<amop::ListStore> topic_lists;
   std::unique_ptr<Failover> failover;       // null: it has no standby
   std::unique_ptr<fabric::Service> fabric;  // null: it has no fabric.ini
   std::mutex groups_mutex;                  // for adding to the next one, and for reading it on other threads

@@ -25,6 +25,7 @@ NodeProcess::Impl::~Impl() {
   if (site_ports) site_ports->close();
   to_gateway.close();  // the hosts still run and send: none of them may be inside when it goes
   gateway.reset();
+  if (failover) failover->use_amop(nullptr);
   amop.reset();
   for (GroupSlot& group : groups) group.close();
   fabric.reset();

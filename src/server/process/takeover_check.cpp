@@ -9,6 +9,8 @@
 #include "crypto/x509/x509_keys.hpp"
 #include "fabric/service/credentials.hpp"
 #include "keys/pem_file.hpp"
+#include "net/address.hpp"
+#include "net/io.hpp"
 #include "net/tls/tls.hpp"
 #include "node/group/health/expiry.hpp"
 #include "node/revocation/revocation_record.hpp"
@@ -82,6 +84,28 @@ Result<void> load_takeover_files(const NodeConfig& config) {
   return {};
 }
 
+// Both processes have the same Fabric ports, so a primary on this machine holds them until it stops.
+Result<void> check_takeover_ports(const NodeConfig& config) {
+  const auto check = [](const std::string& host, std::initializer_list<std::optional<std::uint16_t>> ports) {
+    Result<void> free;
+    for (const auto& port : ports)
+      if (free && port.value_or(0) != 0) free = net::check_port_is_free(host, *port);
+    return free;
+  };
+  if (!config.site.gateway_port) TRY(check(config.gateway.listen_host, {config.gateway.listen_port}));
+  TRY(check(config.rpc.listen_host, {config.rpc.native_port, config.rpc.web3_port, config.rpc.wasm_port}));
+  TRY(check(config.site.listen_host, {config.site.rpc_port, config.site.gateway_port, config.site.executor_port}));
+  if (!fabric::has_settings(config.folder)) return {};
+  const auto primary = net::parse_host_port(config.failover.peer);
+  const auto loaded = fabric::load_settings(config.folder);
+  if (!primary || !loaded || net::check_port_is_free(primary->host, 0)) return {};
+  const fabric::Settings& settings = *loaded;
+  if (settings.orderer) TRY(check(settings.listen_host, {settings.orderer->port, settings.admin_port}));
+  if (!settings.peer) return {};
+  TRY(check(fabric::kChaincodeHost, {settings.chaincode_port}));
+  return check(settings.listen_host, {settings.peer->port});
+}
+
 bool is_matching_pair(const TlsIdentityFiles& files) {
   const auto certificate = read_pem_file(files.certificate);
   const auto key = read_open_key_file(files.key);
@@ -122,12 +146,13 @@ void TakeoverCheck::update(const NodeConfig& settings, TimeMs steady_ms, bool ch
   if (!checks_now && updated_ms_ && steady_ms - *updated_ms_ < kTakeoverCheckEveryMs) return;
   updated_ms_ = steady_ms;
   const NodeConfig config = settings_for_takeover(settings);
+  const auto ports = check_takeover_ports(config);
+  port_error_ = ports ? "" : ports.error().text;
   Files files = read_takeover_files(config);
   if (!checks_now && error_.empty() && files == usable_) return;
   const auto loaded = load_takeover_files(config);
   auto certificates = certificates_of(config);
   if (loaded && files == read_takeover_files(config)) usable_ = std::move(files);
-  const std::lock_guard lock(mutex_);
   error_ = loaded ? "" : loaded.error().text;
   if (certificates) certificates_ = std::move(*certificates);
 }
@@ -141,31 +166,14 @@ void TakeoverCheck::repair(const NodeConfig& settings, const Log& log) const {
   }
 }
 
-std::vector<std::string> TakeoverCheck::errors() const {
-  std::vector<std::string> found;
-  const std::lock_guard lock(mutex_);
-  if (!error_.empty()) found.push_back(error_);
+std::string TakeoverCheck::obstacle() const {
+  if (has_busy_port()) return port_error_;
+  if (!error_.empty()) return error_;
   for (const NetworkFacts::Certificate& one : certificates_)
     if (const auto problem = expiry_problem(one, wall_clock_ms());
         problem && problem->is_over && one.kind == NetworkFacts::Certificate::Kind::own)
-      found.push_back(problem->text);
-  return found;
-}
-
-std::string TakeoverCheck::first_error() const {
-  const std::vector<std::string> all = errors();
-  return all.empty() ? "" : all.front();
-}
-
-std::vector<port::Problem> TakeoverCheck::problems() const {
-  const std::vector<std::string> causes = errors();
-  std::vector<port::Problem> found;
-  found.reserve(causes.size());
-  for (const std::string& cause : causes)
-    found.push_back({port::ProblemKind::certificate, port::Severity::error,
-                     "the standby may be unable to take over: " + cause,
-                     "correct the file in the standby's directory; `hanse site sync` copies it from a local node"});
-  return found;
+      return problem->text;
+  return "";
 }
 
 }  // namespace hanse::node

@@ -1,19 +1,15 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
 // A standby opens its ports only when it takes over, which is too late to find that a certificate or key is damaged.
-// This class loads those files whenever they change, and reports what would fail.
+// This class loads those files whenever they change, tries the ports, and reports what would fail.
 //
 // It also remembers the last usable TLS certificates and keys, as a primary keeps those that it has loaded. It never
 // puts back a CA bundle or a revocation list, because an older one could admit a peer that has been shut out.
-//
-// problems() is thread-safe. Call the other functions on the main thread.
 #pragma once
 
 #include <map>
-#include <mutex>
 
 #include "node/config/certificates.hpp"
-#include "protocol/ports/health_port.hpp"
 
 namespace hanse::node {
 
@@ -27,18 +23,15 @@ class TakeoverCheck {
   // Puts back each certificate and key that no longer form a pair, and keeps the damaged file as NAME.damaged. It does
   // not recreate a deleted file, or touch a link or a file outside the node's directory.
   void repair(const NodeConfig& settings, const Log& log) const;
-  std::vector<port::Problem> problems() const;
-  std::string first_error() const;  // Returns the cause of the first problem, or an empty text.
+  std::string obstacle() const;  // Returns the first reason why a takeover would fail, or an empty text.
+  bool has_busy_port() const { return !port_error_.empty(); }  // Unlike a file, repair() cannot fix that.
 
  private:
-  std::vector<std::string> errors() const;
-
   using Files = std::map<std::string, std::string>;  // The bytes of each readable file, by path.
 
   std::optional<TimeMs> updated_ms_;
   Files usable_;  // As they were when the check last passed.
-  mutable std::mutex mutex_;
-  std::string error_;
+  std::string error_, port_error_;
   std::vector<NetworkFacts::Certificate> certificates_;
 };
 

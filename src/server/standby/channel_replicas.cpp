@@ -44,20 +44,6 @@ std::vector<std::string> list_replicas(const ChannelFiles& files, bool is_peer) 
   return names;
 }
 
-Result<std::shared_ptr<kv::KvStore>> open_replica(const ChannelFiles& files, const kv::StoreMemory& memory,
-                                                  const std::string& name) {
-  if (!is_replica_name(name)) return fail(Code::bad_frame, "invalid database name '{:.300}'", printable(name));
-  const std::string path = files.data_folder() + "/" + name;
-  auto store = TRY(fabric::open_channel_store(path, name == kPackagesDatabase ? kPackagesMemory : memory));
-  kv::WriteBatch batch;
-  // The primary may send compressed blocks at any time.
-  const bool is_orderer = name.starts_with(kOrdererRole);
-  const auto has_import = TRY(is_orderer ? fabric::OrderedBlocks::has_import(*store) : false);
-  kv::put_format(batch, has_import ? kv::kImportedBlocksFormatVersion : kv::kPackedFormatVersion);
-  TRY(store->write(batch, true));
-  return store;
-}
-
 // The copy stays at the same depth, so that it still finds the node's encryption.ini.
 Result<void> discard_replica(const ChannelFiles& files, const Log& log, const std::string& name) {
   const fs::path from = files.data_folder() + "/" + name;
@@ -75,9 +61,24 @@ Result<void> discard_replica(const ChannelFiles& files, const Log& log, const st
 
 }  // namespace
 
+Result<failover::SharedStore> open_replica(const ChannelFiles& files, const kv::StoreMemory& memory,
+                                           const std::string& name, const std::string& suffix) {
+  if (!is_replica_name(name)) return fail(Code::bad_frame, "invalid database name '{:.300}'", printable(name));
+  const std::string path = files.data_folder() + "/" + name + suffix;
+  auto store = TRY(fabric::open_channel_store(path, name == kPackagesDatabase ? kPackagesMemory : memory));
+  kv::WriteBatch batch;
+  // The primary may send compressed blocks at any time.
+  const bool is_orderer = name.starts_with(kOrdererRole);
+  const auto has_import = TRY(is_orderer ? fabric::OrderedBlocks::has_import(*store) : false);
+  kv::put_format(batch, has_import ? kv::kImportedBlocksFormatVersion : kv::kPackedFormatVersion);
+  TRY(store->write(batch, true));
+  return store;
+}
+
 failover::Attachments channel_attachments(const ChannelFiles& files, bool is_peer, const kv::StoreMemory& memory,
                                           const Log& log) {
-  return {std::bind_front(list_replicas, files, is_peer), std::bind_front(open_replica, files, memory),
+  return {std::bind_front(list_replicas, files, is_peer),
+          [=](const std::string& name) { return open_replica(files, memory, name, ""); },
           std::bind_front(discard_replica, files, log)};
 }
 

@@ -16,6 +16,9 @@ namespace hanse::node {
 // moves the database to fabric.replaced/ instead.
 failover::Attachments channel_attachments(const ChannelFiles& files, bool is_peer, const kv::StoreMemory& memory,
                                           const Log& log);
+// Implements OpenStore (incoming_stores.hpp) for the attached databases.
+Result<failover::SharedStore> open_replica(const ChannelFiles& files, const kv::StoreMemory& memory,
+                                           const std::string& name, const std::string& suffix);
 fabric::Replication channel_replication(failover::Pair& pair);  // The pair must be the primary, and outlive the result.
 
 // The primary's copy of its peer's packages. Use it from one thread.

@@ -31,7 +31,7 @@ namespace {
 constexpr const char* kOnlyPresent = AccessFile::kAnyDigest;
 // Starts a fingerprint whose difference is only worth a warning.
 constexpr char kHarmless = '~';
-// The name of an entry whose value is a message.
+// The name of an entry in which a standby of release 0.4.0 says why it cannot load its files.
 constexpr const char* kLoadError = "load error";
 constexpr std::string_view kUnfitStandby = "the standby cannot take over safely: ";
 constexpr std::string_view kGroupPrefix = "group ";
@@ -291,13 +291,9 @@ std::vector<AccessFile> read_access_files(const NodeConfig& config, const auth::
 }
 
 void FileComparison::update(TimeMs now_ms, bool is_primary, bool is_linked) {
-  if (const auto config = load_node_config(folder_)) {
-    own_ = takeover_fingerprints(*config);
-    own_.emplace_back(kLoadError, load_error_);
-  }
+  if (const auto config = load_node_config(folder_)) own_ = takeover_fingerprints(*config);
   FileDifferences differences;
   if (is_linked) differences = is_primary ? compare_fingerprints(own_, other_) : compare_fingerprints(other_, own_);
-  if (!is_primary) differences.load_error.clear();  // TakeoverCheck reports it on this side.
   auto found = describe_differences(differences);
   if (found.empty() || equal_at_ms_ == 0) equal_at_ms_ = now_ms;
   if (now_ms - equal_at_ms_ < kGraceMs) found.clear();

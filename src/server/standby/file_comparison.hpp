@@ -4,8 +4,7 @@
 // machines. Each process sends the other a digest of each one (failover::SettingsOffer).
 //
 // Whatever decides who may connect must be equal, wherever it is stored. A process's own certificates only have to
-// exist, because each machine may have its own. Private keys are not compared: the standby loads them (TakeoverCheck),
-// and sends its error along with the digests.
+// exist, because each machine may have its own. Private keys are not compared: the standby loads them (TakeoverCheck).
 //
 // problems() is thread-safe. Call the other functions on the main thread.
 #pragma once
@@ -29,7 +28,6 @@ class FileComparison {
   explicit FileComparison(std::string folder) : folder_(std::move(folder)) {}
 
   void receive(failover::Fingerprints other) { other_ = std::move(other); }
-  void set_load_error(std::string error) { load_error_ = std::move(error); }  // Empty unless this is a standby.
   // Reads the files and compares them. Without a link it reports nothing, because the other's files may have changed.
   void update(TimeMs now_ms, bool is_primary, bool is_linked);
   const failover::Fingerprints& own() const { return own_; }
@@ -39,7 +37,6 @@ class FileComparison {
  private:
   const std::string folder_;
   failover::Fingerprints own_, other_;
-  std::string load_error_;
   TimeMs equal_at_ms_ = 0;
   mutable std::mutex mutex_;  // Guards the next member.
   std::vector<port::Problem> problems_;

@@ -36,6 +36,7 @@
 #include "storage/kv/rocksdb/store_env.hpp"
 #include "storage/kv/rocksdb/table_check.hpp"
 #include "storage/kv/rocksdb/table_merger.hpp"
+#include "storage/kv/verify_store.hpp"
 #include "storage/kv/write_claim.hpp"
 
 namespace hanse::kv {
@@ -121,6 +122,7 @@ class RocksStore final : public KvStore {
     return copy_live_files(db_, opened_->encrypted, folder);
   }
   void keep(std::jthread thread) { thread_ = std::move(thread); }
+  rocksdb::DB& db() const { return db_; }
   void start_scrubbing() { scrubber_ = std::jthread(scrub, std::ref(db_), std::ref(*diagnosis_)); }
 
   Result<void> erase_range(const KeyRange& range) {
@@ -389,6 +391,10 @@ Result<void> read_rocksdb_on(rocksdb::Env& disk, const std::string& folder,
 void keep_thread(KvStore& store, std::jthread thread) { static_cast<RocksStore&>(store).keep(std::move(thread)); }
 
 void start_scrubbing(KvStore& store) { static_cast<RocksStore&>(store).start_scrubbing(); }
+
+Result<bool> verify_next_table(const KvStore& store, std::uint64_t& position) {
+  return verify_next_table(static_cast<const RocksStore&>(store).db(), position);
+}
 
 Result<void> erase_ranges(const std::string& folder, std::span<const KeyRange> ranges) {
   const auto store = TRY(open_rocksdb(folder));

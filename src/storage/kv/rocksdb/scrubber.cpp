@@ -31,6 +31,19 @@ rocksdb::Status verify_table(rocksdb::DB& db, const std::string& path) {
 
 }  // namespace
 
+Result<bool> verify_next_table(rocksdb::DB& db, std::uint64_t& position) {
+  std::vector<rocksdb::LiveFileMetaData> tables;
+  db.GetLiveFilesMetaData(&tables);
+  std::erase_if(tables, [&](const auto& table) { return table.file_number <= position; });
+  if (tables.empty()) return false;
+  const auto next = std::ranges::min_element(tables, {}, &rocksdb::LiveFileMetaData::file_number);
+  position = next->file_number;
+  const std::string path = db.GetName() + "/" + next->relative_filename;
+  const rocksdb::Status status = verify_table(db, path);
+  if (status.ok() || !std::ranges::contains(live_tables(db), path)) return true;
+  return std::unexpected(Diagnosis(db.GetName()).error_of_read(status));
+}
+
 void scrub(const std::stop_token& stop, rocksdb::DB& db, Diagnosis& diagnosis) {
   constexpr int kPauseFactor = 49;
   std::mutex mutex;

@@ -15,4 +15,6 @@ namespace hanse::kv {
 // that it reads for 2% of the time. Returns after a stop request.
 void scrub(const std::stop_token& stop, rocksdb::DB& db, Diagnosis& diagnosis);
 
+Result<bool> verify_next_table(rocksdb::DB& db, std::uint64_t& position);  // See verify_store.hpp.
+
 }  // namespace hanse::kv
