@@ -194,7 +194,7 @@ async function mistakes(chain) {
     assert((await inStep(site))[0] === one, `${one.name} does not lead`);
     await pay();
   };
-  assert(/cannot promote: .* is empty/.test(promote(standby0, '--accept=double-vote')), 'an empty store was promoted');
+  assert(/is empty; use the pair's other process/.test(promote(standby0, '--accept=double-vote')), 'an empty store was promoted');
   await leadsAfterStart(node);
   assert(/only be changed while both processes are stopped/.test(said('group', 'stop', chain.dir, 'group0')), 'a pair stopped a group');
   chain.run('backup', node.folder, aside('backup'));

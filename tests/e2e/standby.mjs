@@ -3,7 +3,10 @@
 // Copyright the Hanse authors
 // Commands work while a node's standby leads, has led last or is on another machine, and no edit gives the pair two leaders.
 import { spawn } from 'node:child_process';
-import { cpSync, readFileSync, readdirSync, renameSync, rmSync, writeFileSync } from 'node:fs';
+import { randomBytes } from 'node:crypto';
+import { once } from 'node:events';
+import { cpSync, readFileSync, readdirSync, renameSync, rmSync, statSync, writeFileSync } from 'node:fs';
+import { createServer } from 'node:net';
 import { join } from 'node:path';
 import { callWith, kAdminRole, newKey, writeWeb3Certificate } from './harness/access.mjs';
 import { accept, accounts, assert, freePorts, hanse, rpc, suspend, transfer, until } from './harness/chain.mjs';
@@ -136,8 +139,8 @@ async function remoteFilesDiffer(site) {
     edit(configs[0], text => text.replace(/^deny =.*\n/m, '').replace('[p2p]\n', `$&deny = ${'a'.repeat(128)}\n`));
     renameSync(key, `${key}.lost`);
     await reported(/^error: .*cannot take over safely: these differ .*\[p2p\] deny, the access policy.*revocation lists.*\n {2}fix: .*copy/m);
-    await reported(/^error: .*cannot take over safely: .*standby0\/conf\/tls\.key.*\n {2}fix: .*on the standby's machine/m);
-    expectOutput(1, /nothing was changed because the standby cannot take over safely/, 'site', 'switch', node);
+    await reported(/^error: .*cannot take over: .*standby0\/conf\/tls\.key.*\n {2}fix: .*on the standby's machine/m);
+    expectOutput(1, /nothing was changed because the standby cannot take over/, 'site', 'switch', node);
 
     renameSync(`${key}.lost`, key);
     writeFileSync(policies[1], revoked);
@@ -241,7 +244,7 @@ async function damagedCredentials(site) {
     const files = [node, standby].map(folder => join(folder, name)), saved = readFileSync(files[0]);
     for (const file of files) writeFileSync(file, 'damaged');
     await until(`${name} is reported`, 60_000, () => attempt('site', 'status', node).status === 1);
-    expectOutput(1, new RegExp(`unable to take over: .*standby0/${name}`), 'site', 'switch', node);
+    expectOutput(1, new RegExp(`cannot take over: .*standby0/${name}`), 'site', 'switch', node);
     for (const file of files) writeFileSync(file, saved);
     await until(`${name} is accepted`, 60_000, () => attempt('site', 'status', node).status === 0);
   }
@@ -302,6 +305,57 @@ async function rolledBack(site) {
   assert(readdirSync(join(standby, 'groups/group0')).some(name => name.startsWith('data.replaced-')), 'the newer database is gone');
 }
 
+async function occupiedPort(site) {
+  const { node, standby } = site;
+  await site.lead('node0');
+  const port = Number(/^rpc_port = (\d+)/m.exec(readFileSync(join(standby, 'config.ini'), 'utf8'))?.[1]);
+  const other = createServer(socket => socket.destroy());
+  await until('the port is taken', 60_000, () => once(other.listen(port, '127.0.0.1'), 'listening'));
+  try {
+    await until('both processes report it', 60_000, () => site.processes().filter(one => one.in_step === false).length === 2);
+    const reason = new RegExp(`cannot take over: cannot listen on .*:${port}`);
+    expectOutput(1, reason, 'site', 'status', node);
+    expectOutput(1, reason, 'doctor', standby);
+    expectOutput(1, reason, 'site', 'switch', node);
+    assert((await page(site.processes().find(one => one.name === 'standby0'), 'readyz')).status === 503, 'the standby is ready');
+  } finally {
+    other.close();
+  }
+}
+
+// The primary is killed as soon as it has confirmed the list that removes test2. There is no peer to resend the list.
+async function privateTopic(site) {
+  const url = ['--rpc', site.chain.native(0)];
+  const allow = (...names) => site.chain.run('amop', 'publish', 'orders', 'text', '--all', '--from', 'test0', ...url, ...names.flatMap(name => ['--allow', name]));
+  await site.lead('standby0');
+  allow('test1', 'test2');
+  await site.lead('node0');
+  allow('test1');
+  await new Process(site.node).stop('SIGKILL');
+  await site.commit();
+  expectOutput(1, /not on the access list/, 'amop', 'publish', 'orders', 'text', '--all', '--from', 'test2', '--owner', 'test0', ...url);
+}
+
+async function damagedStandby(site) {
+  const { chain, node, standby } = site;
+  await site.lead('node0');
+  for (let nonce = 0; nonce < 8; nonce++) { // The largest table then has transactions, which a start does not read.
+    const raw = await accounts[1].signTransaction({ type: 2, chainId: 20200, nonce, to: accounts[9].address, gasLimit: 3_000_000,
+      maxFeePerGas: 0, maxPriorityFeePerGas: 0, data: `0x${randomBytes(30_000).toString('hex')}` });
+    await rpc(chain.web3(0), 'eth_sendRawTransactionSync', raw);
+  }
+  expectOutput(0, /verifying the databases in \S*standby0/, 'storage', 'verify', standby);
+  chain.run('chain', 'stop', standby);
+  const data = join(standby, 'groups/group0/data');
+  const tables = readdirSync(data).filter(name => name.includes('.sst')).map(name => join(data, name));
+  const [largest] = tables.sort((one, other) => statSync(other).size - statSync(one).size), bytes = readFileSync(largest);
+  bytes[Math.floor(bytes.length / 2)] ^= 0xff;
+  writeFileSync(largest, bytes);
+  expectOutput(1, /standby0\/groups\/group0\/data/, 'storage', 'verify', standby);
+  expectOutput(1, /standby0\/groups\/group0\/data/, 'doctor', standby);
+  chain.run('storage', 'verify', node);
+}
+
 // An older version deleted the record of the certificate first, and could be killed there.
 async function halfRemoved(site) {
   await site.lead('node0');
@@ -334,6 +388,25 @@ await accept('standby', { nodes: 2, args: ['--console', 'admin'] }, async chain 
     await site.commit();
     console.log(`${name}: passed`);
   }
+});
+
+await accept('a standby is healthy only if it could take over', { nodes: 1 }, async chain => {
+  const site = await Pair.prepare(chain);
+  for (const command of [site.split, site.addStandby]) chain.run(...command);
+  const password = join(chain.dir, 'password');
+  writeFileSync(password, 'a long enough password', { mode: 0o600 });
+  chain.run('encryption', 'on', site.node, '--password-file', password);
+  for (const check of [occupiedPort, privateTopic, damagedStandby]) {
+    chain.start();
+    await site.commit();
+    await check(site);
+    console.log(`${check.name}: passed`);
+  }
+  chain.start();
+  await site.lead('standby0');
+  await site.commit();
+  chain.run('storage', 'verify', site.standby);
+  chain.run('encryption', 'status', site.node);
 });
 
 await accept('encryption reports the keys of a removed standby', { nodes: 1 }, async chain => {

@@ -127,6 +127,23 @@ Findings examine(const Patient& node) {
   return out;
 }
 
+// look_at_sites() checks its ports and site certificate, and collects the problems of a running standby.
+Findings examine_standby(const std::string& folder, std::optional<pid_t> pid) {
+  const auto config = node::load_node_config(folder);
+  if (!config) return {};  // look_at_sites() reports that too.
+  if (const auto usable = node::check_folder_access(folder); !usable && (!pid || ::geteuid() != 0))
+    return {{true, "access", usable.error().text, "run `hanse doctor` as the user who runs the standby"}};
+  Patient standby{*config, pid, {}};
+  standby.channels = node::diagnose_node_channels(folder, wall_clock_ms());
+  Findings out;
+  look_at_disk(standby, out);
+  look_at_certificates(standby, std::chrono::system_clock::now(), out);
+  look_at_keys(standby, out);
+  look_at_data(standby, out);
+  look_at_channels(standby, out);
+  return out;
+}
+
 }  // namespace
 
 Result<std::vector<Examined>> examine_folder(const std::string& folder, const std::vector<std::string>& skipped) {
@@ -142,6 +159,7 @@ Result<std::vector<Examined>> examine_folder(const std::string& folder, const st
   for (const std::string& one : *folders) {
     const auto pid = node::running_process(one);
     out.push_back({.name = folder_name(one), .findings = {}, .runs = pid.has_value()});
+    if (role_of_folder(one) == Role::standby) out.back().findings = examine_standby(one, pid);
     if (folders->size() == 1 && role_of_folder(one) != Role::node) break;
     auto config = node::load_node_config(one);
     // The other checks would take a file that this user cannot read for a damaged one.

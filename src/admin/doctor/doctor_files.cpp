@@ -200,7 +200,7 @@ void look_at_store(const std::string& data, const Patient& node, Findings& out) 
 // A running standby reports its own problems.
 void look_at_stopped_standby(const node::NodeConfig& config, Findings& out) {
   const auto standby = config.failover.port ? other_member(config.folder) : std::nullopt;
-  if (!standby || standby->pid != 0) return;
+  if (!standby || standby->pid != 0 || standby->role != Role::standby) return;
   const Patient stopped{standby->config, std::nullopt, {}};
   for (const node::GroupFolder& group : stopped.config.groups) look_at_store(group.data_folder, stopped, out);
 }

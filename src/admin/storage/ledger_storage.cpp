@@ -5,6 +5,7 @@
 #include <filesystem>
 
 #include "admin/process/node_pair.hpp"
+#include "admin/process/site_health.hpp"
 #include "admin/process/stale_node.hpp"
 #include "admin/storage/history_checks.hpp"
 #include "admin/storage/ledger_copies.hpp"
@@ -16,6 +17,7 @@
 #include "node/stores/channel_stores.hpp"
 #include "node/stores/closed_group.hpp"
 #include "node/stores/pending_operation.hpp"
+#include "node/stores/promotion.hpp"
 #include "node/stores/recovery/ledger_copy.hpp"
 #include "node/stores/store_directory.hpp"
 #include "os/files.hpp"
@@ -38,6 +40,22 @@ Result<std::string> tikv_owner_of(const node::GroupFolder& group) {
   return node::owner_of({group.data_folder, own.genesis, own.key.public_key});
 }
 
+// A standby's directory stands for itself. The node's directory stands for the member that has the newest data.
+Result<LocalNode> member_to_verify(const std::string& folder, const Notify& notify) {
+  const auto current = TRY(current_member(folder));
+  const LocalNode member = role_of_folder(folder) == Role::standby ? TRY(load_single_node(folder)) : current.node;
+  if (!member.config.failover.port) return member;
+  const bool is_current = member.name == current.node.name;
+  if (is_current && !current.warning.empty()) notify(fmt::format("warning: {}", current.warning));
+  if (member.config.storage == node::StorageEngine::tikv && (!is_current || TRY(query_is_standby(member))))
+    return fail(Code::refused,
+                "{} is the standby, and has only a journal, which `hanse doctor` checks; verify the ledger in TiKV "
+                "with the primary's directory",
+                member.folder);
+  notify(fmt::format("verifying the databases in {}, and not those of the pair's other process", member.folder));
+  return member;
+}
+
 Result<ledger::VerifiedLedger> verify_group(const node::NodeConfig& config, const node::GroupFolder& group,
                                             bool is_running, const OnProgress& on_progress) {
   const auto genesis = TRY(Genesis::load(group.genesis_file));
@@ -46,6 +64,8 @@ Result<ledger::VerifiedLedger> verify_group(const node::NodeConfig& config, cons
   };
   ledger::VerifiedLedger verified;
   const auto verify = [&](std::unique_ptr<kv::KvStore> store) -> Result<void> {
+    if (config.failover.port && config.storage != node::StorageEngine::tikv)
+      TRY(node::check_has_ledger(group.data_folder, *store));
     const auto ledger = TRY(ledger::Ledger::open(std::move(store), genesis, config.history()));
     verified = TRY(ledger::verify_ledger(*ledger->view(), on_progress));
     return {};
@@ -273,11 +293,9 @@ Result<StorageStatus> storage_status(const std::string& node_folder) {
 Result<VerifiedStorage> verify_storage(const std::string& node_folder, const std::string& group, const Notify& notify,
                                        const OnProgress& on_progress, const std::vector<std::string>& skipped) {
   TRY(load_stored_node(node_folder));
-  const auto current = TRY(current_member(node_folder));
-  if (!current.warning.empty()) notify(fmt::format("warning: {}", current.warning));
-  const node::NodeConfig& config = current.node.config;
-  if (config.failover.port && TRY(query_is_standby(current.node)))
-    return fail(Code::refused, "{} is currently the standby; run this on the primary's machine", config.folder);
+  const LocalNode member = TRY(member_to_verify(node_folder, notify));
+  const node::NodeConfig& config = member.config;
+  const bool is_standby = config.failover.port && TRY(query_is_standby(member));
   const bool is_running = node::running_process(config.folder).has_value();
   std::optional<node::NodeLock> lock;
   if (!is_running) lock.emplace(TRY(node::NodeLock::take(config.folder)));
@@ -294,7 +312,7 @@ Result<VerifiedStorage> verify_storage(const std::string& node_folder, const std
         one.status == node::GroupStatus::stopped)
       continue;
     const bool runs = is_running && one.status == node::GroupStatus::running;
-    if (runs) verified.verdict.add(check_is_current(current.node, one.id));
+    if (runs && !is_standby) verified.verdict.add(check_is_current(member, one.id));
     const auto ledger = TRY(verify_group(config, one, runs, with_subject(on_progress, one.id)));
     verified.groups.push_back({one.id, ledger});
     if (ledger.first_kept > 1)
@@ -303,6 +321,8 @@ Result<VerifiedStorage> verify_storage(const std::string& node_folder, const std
   }
   if (group.empty() && node::ChannelFiles{config.folder}.has_settings())
     omit("channels", "only `hanse backup` and `hanse drill` verify Fabric channels");
+  if (is_standby && !health_of({member}).front().is_in_sync)
+    verified.verdict.omit(fmt::format("{} is a standby that cannot take over; see `hanse site status`", member.name));
   TRY(operation.finish());
   if (!verified.groups.empty()) return verified;
   return fail(Code::group_not_found, "{} has no group {}; see `hanse group list`", node_folder, group);

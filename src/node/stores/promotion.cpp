@@ -29,17 +29,6 @@ Result<void> with_store(const NodeConfig& config, const GroupFolder& group, cons
   return act(place, std::move(store), mark);
 }
 
-Result<void> check_has_ledger(const StorePlace& place, const kv::KvStore& store, const StoreMark& mark) {
-  bool has_rows = false;
-  auto scanned = store.snapshot()->scan({}, Bytes{kv::kFormatTag}, [&](BytesView, BytesView) {
-    has_rows = true;
-    return false;
-  });
-  if (!scanned || (has_rows && mark.state != StoreMark::State::incomplete)) return scanned;
-  return fail(Code::refused, "cannot promote: {} is {}; promote the other process or restore a backup", place.folder,
-              has_rows ? "an incomplete copy" : "empty");
-}
-
 StoreMark mark_of(const GroupFolder& group) {
   if (is_given_up(group.data_folder)) return {};
   const auto store = kv::open_rocksdb(group.data_folder);
@@ -154,6 +143,18 @@ Freshness check_freshness(const NodeConfig& config) {
   return freshness;
 }
 
+Result<void> check_has_ledger(const std::string& folder, const kv::KvStore& store) {
+  const StoreMark mark = TRY(failover::read_mark(store));
+  bool has_rows = false;
+  auto scanned = store.snapshot()->scan({}, Bytes{kv::kFormatTag}, [&](BytesView, BytesView) {
+    has_rows = true;
+    return false;
+  });
+  if (!scanned || (has_rows && mark.state != StoreMark::State::incomplete)) return scanned;
+  return fail(Code::refused, "{} is {}; use the pair's other process or restore a backup", folder,
+              has_rows ? "an incomplete copy" : "empty");
+}
+
 bool has_pair_marks(const NodeConfig& config) {
   return std::ranges::any_of(config.groups, [](const GroupFolder& group) {
     return group.status == GroupStatus::running && mark_of(group).id != 0;
@@ -164,7 +165,7 @@ Result<void> promote(const NodeConfig& config, bool has_votes, const std::functi
   const auto life = TRY(config.failover.port ? life_in_etcd(config.failover) : 0);
   const auto check = [&](const StorePlace& place, std::unique_ptr<kv::KvStore> local,
                          const StoreMark& mark) -> Result<void> {
-    TRY(check_has_ledger(place, *local, mark));
+    TRY(check_has_ledger(place.folder, *local));
     if (!config.failover.port && mark.id == 0)
       return fail(Code::refused, "{} is not part of a failover pair and needs no promotion", place.folder);
     if (!has_votes && !can_fetch_again(place))

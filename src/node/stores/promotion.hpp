@@ -39,6 +39,8 @@ enum class Freshness : std::uint8_t { current, stale, unknown };
 // Compares the databases of the groups that `config` runs, which must be closed, with the pair's key in etcd. Returns
 // `unknown` if the member led when it stopped and etcd cannot say whether the other member has taken over since.
 Freshness check_freshness(const NodeConfig& config);
+// Fails with refused if the database in `folder` is empty, or is a standby's unfinished first copy.
+Result<void> check_has_ledger(const std::string& folder, const kv::KvStore& store);
 // Returns true if the closed database of a group that `config` runs is marked as belonging to a pair.
 bool has_pair_marks(const NodeConfig& config);
 
