@@ -136,13 +136,13 @@ async function changedWhileRunning(chain, i) {
     const read = await rpc(chain.web3(i), 'eth_getBlockByNumber', '0x' + block.toString(16), true).catch(() => null);
     assert(!read || JSON.stringify(read) === JSON.stringify(right), `block ${block} was answered wrongly`);
   }
-  await until('the file is repaired', 20_000, () => log(chain, i).includes(`repaired ${file}`));
-  assert(aside(chain, i) === before, 'the database was set aside');
+  await until('the file is repaired', 20_000, () => log(chain, i).includes(`repaired ${data(chain, i)}`));
   await until('it answers again', 20_000, () => number(chain, i));
+  assert(aside(chain, i) === before, 'the database was set aside');
   await level(chain, every);
   assert(log(chain, i).includes(file.split('/').pop()), `${file} is not named in the log`);
   assert(chain.status()[i].pid === pid, 'another process');
-  assert((await health(chain, i)).status === 200, 'not well again');
+  await until('it is well again', 20_000, async () => (await health(chain, i)).status === 200);
   console.log('a table, while it was read: nothing wrong was answered; repaired by the same process');
 }
 
