@@ -9,6 +9,7 @@
 #include "admin/doctor/doctor.hpp"
 #include "admin/doctor/doctor_upgrade.hpp"
 #include "admin/layout/site_addresses.hpp"
+#include "admin/pki/lifetimes.hpp"
 #include "admin/process/node_pair.hpp"
 #include "base/config_file.hpp"
 #include "base/display/name_list.hpp"
@@ -21,7 +22,7 @@
 namespace hanse::admin {
 namespace {
 
-constexpr TimeMs kKeyWarningMs = TimeMs{14} * 86'400'000;
+constexpr TimeMs kKeyWarningMs = kClientCredentialDaysMin * 86'400'000;
 
 Finding client_warning(std::string text, std::string fix, bool is_advisory = false) {
   return {

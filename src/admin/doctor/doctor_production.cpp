@@ -12,6 +12,7 @@
 #include "admin/layout/development_mark.hpp"
 #include "admin/layout/policy_holders.hpp"
 #include "admin/layout/site_addresses.hpp"
+#include "admin/pki/lifetimes.hpp"
 #include "admin/process/node_pair.hpp"
 #include "admin/storage/backup_files.hpp"
 #include "base/display/name_list.hpp"
@@ -31,7 +32,6 @@ namespace hanse::admin {
 namespace {
 
 constexpr const char* kChecklistPage = "docs/operate/going-live.md";
-constexpr TimeMs kCertificateDaysMin = 90;
 
 // A check appends what is wrong, one line each. It returns an error if it cannot get its facts.
 using Shortfalls = std::vector<std::string>;

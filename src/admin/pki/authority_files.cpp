@@ -191,7 +191,7 @@ Result<std::vector<std::string>> Authority::issued_to(const std::string& name) c
   return out;
 }
 
-Result<std::string> Authority::revoke(const std::vector<std::string>& certificates) {
+Result<std::string> Authority::revoke(const std::vector<std::string>& certificates, std::optional<std::int64_t> days) {
   const auto own = TRY(pem_if_present(file("crl.pem")));
   std::string lists = TRY(x509::merge_revocation_lists(own, lists_of_nodes_));
   std::map<std::string, std::vector<std::string>> by_issuer;  // keyed by the CA's file name
@@ -207,7 +207,7 @@ Result<std::string> Authority::revoke(const std::vector<std::string>& certificat
     if (!identity)
       return fail(identity.error(), "one of the certificates can only be revoked by its issuer, {}: {}", issuer,
                   identity.error().text);
-    const auto list = TRY(x509::revoke(*identity, lists, revoked, x509::Validity::days(days_)));
+    const auto list = TRY(x509::revoke(*identity, lists, revoked, x509::Validity::days(days.value_or(days_))));
     lists = TRY(x509::merge_revocation_lists(lists, list));
   }
   return lists;

@@ -8,6 +8,7 @@
 //   crl.pem                  the revocation lists of these authorities
 #pragma once
 
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -61,8 +62,8 @@ class Authority {
   // Returns the recorded certificates for `name` that have not expired.
   Result<std::vector<std::string>> issued_to(const std::string& name) const;
   // Returns revocation lists that include these certificates, each signed by the CA generation that issued it. If
-  // `certificates` is empty, the current CA signs its list again.
-  Result<std::string> revoke(const std::vector<std::string>& certificates);
+  // `certificates` is empty, the current CA signs its list again. `days` replaces the lifetime in the options.
+  Result<std::string> revoke(const std::vector<std::string>& certificates, std::optional<std::int64_t> days = {});
   // Creates the successor CA, named after this CA. It becomes the issuer once `change` is applied.
   Result<x509::Identity> replace(Suite suite, CertificateChange& change) const;
 

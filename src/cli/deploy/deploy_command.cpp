@@ -165,7 +165,8 @@ void add_deploy_agent(Commands& commands, Command& noun) {
   };
   Command& verb = commands.add(noun, "agent", "run the host agent; the other deploy commands start it over SSH",
                                "hanse deploy agent --describe", action);
-  verb.add_flag("--describe", options->describes, "print this release's agent protocol and store formats, and exit");
+  verb.add_flag("--describe", options->describes,
+                "print this release's agent protocol, features and store formats, and exit");
   verb.add_option("--install-directory", options->install_directory, "directory for releases and deployment records");
   verb.add_option("--data-directory", options->data_directory, "directory that contains each process's directory");
   verb.add_flag("--user", options->has_user_units, "use the login user's systemd instance");

@@ -43,9 +43,10 @@ void add_steps(Lines& lines, const std::vector<deploy::Step>& steps) {
 
 void add_findings(Lines& lines, const deploy::Plan& plan) {
   add_labelled(lines, "note", plan.notes);
+  add_labelled(lines, "warning", plan.warnings);
   add_labelled(lines, "drift", plan.drift);
   add_labelled(lines, "waiting", plan.waiting);
-  for (const Lines* problems : {&plan.unhealthy, &plan.unknown, &plan.errors})
+  for (const Lines* problems : {&plan.mismatches, &plan.unhealthy, &plan.unknown, &plan.errors})
     add_labelled(lines, "problem", *problems);
 }
 
@@ -94,7 +95,8 @@ Answer apply_answer(const deploy::ApplyResult& result) {
     lines.push_back(fmt::format("refused to {} ({}): {}. Fix the cause{}", blocked->summary, blocked->process,
                                 blocked->obstacle, advice_to_accept(blocked->risks)));
   else if (failed_count == 0 && result.outcome == deploy::Outcome::failed && plan.errors.empty() && !plan.steps.empty())
-    lines.push_back(fmt::format("cannot {} ({}): {}", plan.steps.front().summary, plan.steps.front().process,
+    lines.push_back(fmt::format("cannot {} ({}): {}", plan.steps.front().summary,
+                                plan.steps.front().process.empty() ? "this machine" : plan.steps.front().process,
                                 plan.steps.front().obstacle));
   const std::string done = count_of(result.steps.size() - static_cast<std::size_t>(failed_count), "step");
   ExitCode code = kDone;
@@ -124,7 +126,6 @@ Answer status_answer(const deploy::Status& status) {
       lines.push_back(fmt::format("  open proposal {}: {} ({})", proposal.id, with_node_names(proposal.text, status),
                                   count_of(proposal.voters.size(), "vote")));
   }
-  for (const deploy::ProcessStatus& process : status.processes) add_labelled(lines, process.name, process.problems);
   add_findings(lines, status.plan);
   if (!status.plan.steps.empty()) lines.emplace_back("`hanse deploy apply` would take these steps:");
   add_steps(lines, status.plan.steps);

@@ -7,6 +7,7 @@
 #include <filesystem>
 
 #include "base/utc_time.hpp"
+#include "client/outbox/store_format.hpp"
 #include "codec/tars.hpp"
 #include "os/directories.hpp"
 #include "os/file_lock.hpp"
@@ -16,7 +17,6 @@
 namespace hanse::outbox {
 namespace {
 
-constexpr std::int64_t kFormat = 2;
 constexpr std::chrono::milliseconds kLockTimeout{60'000};
 constexpr char kSchema[] = R"(BEGIN IMMEDIATE;
   CREATE TABLE payments (id TEXT PRIMARY KEY, network BLOB NOT NULL, finished_ms INTEGER, has_note INTEGER NOT NULL,
@@ -69,7 +69,8 @@ Result<std::unique_ptr<Store>> Store::open(const std::string& path, const Hash& 
   store->database_ = TRY(sqlite::Database::open(path.empty() ? ":memory:" : path, SQLITE_OPEN_READWRITE, make_error));
   sqlite3_busy_timeout(store->database_.handle(), static_cast<int>(kLockTimeout.count()));
   const std::int64_t format = TRY(store->query_number("PRAGMA user_version"));
-  if (format > kFormat) return fail(Code::newer_data, "the outbox {} was written by a later version of Hanse", path);
+  if (format > kStoreFormat)
+    return fail(Code::newer_data, "the outbox {} was written by a later version of Hanse", path);
   if (!sqlite::use_rollback_journal(store->database_.handle()))
     return fail(Code::io, "cannot use the outbox {}: {}", path, sqlite3_errmsg(store->database_.handle()));
   if (format == 0) TRY(store->database_.run(kSchema));

@@ -75,7 +75,8 @@ Result<std::vector<SettingDifference>> find_setting_differences(const std::strin
   std::map<std::string, SettingDifference> all;
   for (const auto& [name, value] : saved) all[name].saved = value;
   for (const auto& [name, value] : running.values) all[name].running = value;
-  all.erase("[console] local_role");  // A process of 0.4.0 reports this key, which this release does not read.
+  // A process of 0.4.0 reports these keys, which this release does not read.
+  for (const char* name : {"[console] local_role", "[limits] strict_nonces"}) all.erase(name);
   std::vector<SettingDifference> differences;
   for (auto& [name, one] : all) {
     if (one.saved == one.running || (running.stands_by && is_read_at_takeover(name))) continue;

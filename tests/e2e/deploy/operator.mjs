@@ -22,6 +22,7 @@ export class Operator {
   /** @type {Record<string, Record<string, string | number>>} */ sections = {};
   /** @type {Host[]} */ hosts = [];
   env = process.env;
+  program = hanse;
   // Everything that the commands have printed.
   transcript = '';
 
@@ -77,7 +78,7 @@ export class Operator {
   // Starts `hanse deploy ARGS`; see start() in hosts.mjs.
   start(...args) {
     if (args.includes('--release')) args.push('--release-sha256', digestOf(args[args.indexOf('--release') + 1]));
-    const command = start([hanse, 'deploy', ...args], { cwd: this.directory, env: this.env, timeoutMs: kCommandMs });
+    const command = start([this.program, 'deploy', ...args], { cwd: this.directory, env: this.env, timeoutMs: kCommandMs });
     command.done.then(({ status, stdout, stderr }) => {
       const text = `${this.name}$ hanse deploy ${args.join(' ')}\n${stderr}${stdout}(exit status ${status})\n`;
       this.transcript += text;
@@ -118,6 +119,17 @@ export class Operator {
     assert.deepEqual(await snapshots(), before);
     await this.waitUntilClean();
   }
+}
+
+/**
+ * Runs another command than `deploy` in the organisation's directory, and returns its output.
+ * @param {Operator} operator
+ * @param {string[]} args
+ */
+export async function runLocally(operator, ...args) {
+  const { status, stdout, stderr } = await start([hanse, ...args], { cwd: operator.directory }).done;
+  assert.equal(status, 0, `hanse ${args.join(' ')}:\n${stdout}${stderr}`);
+  return stdout;
 }
 
 /**

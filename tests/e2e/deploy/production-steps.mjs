@@ -215,4 +215,6 @@ export async function failOver(operator, { etcd, receipts }) {
   if (keys.key_uri) await assertLastNodeVotes(operator);
   operator.remove(`standby standby${number}`);
   await withClients(operator, async () => { await operator.expect(0, 'apply'); }, operator.hosts.slice(0, 3));
+  assert.match(await operator.text(3, 'status'), new RegExp(`has a copy of the keys of ${node}`));
+  await spare.run(`rm -r /var/lib/hanse/standby${number}`);
 }

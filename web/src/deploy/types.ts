@@ -46,6 +46,8 @@ export interface Plan {
   unhealthy: string[];
   waiting: string[];
   drift: string[];
+  mismatches: string[];
+  warnings: string[];
   notes: string[];
 }
 export interface Progress extends StepName {

@@ -127,7 +127,9 @@ class Agent {
     const std::string directory = layout_.directory(request.process);
     const Suite suite = request.is_sm ? Suite::sm : Suite::standard;
     const auto certify = [&] {
-      return admin::request_certificate(directory + "/" + request.key_file, request.name, suite);
+      const std::string file = directory + "/" + request.key_file;
+      if (std::error_code ignored; request.replaces_key) std::filesystem::remove(file, ignored);
+      return admin::request_certificate(file, request.name, suite);
     };
     return Text{TRY(run_as_owner(directory, kTaskSeconds, certify))};
   }

@@ -19,7 +19,7 @@ DEPLOY_FIELDS(EncryptionSpec, service, cipher)
 DEPLOY_MESSAGE(Done, note)
 DEPLOY_MESSAGE(Failure, code, text, rpc_code)
 DEPLOY_MESSAGE(Text, text)
-DEPLOY_MESSAGE(ReleaseInfo, version, protocol, store_formats, is_damaged)
+DEPLOY_MESSAGE(ReleaseInfo, version, protocol, store_formats, is_damaged, features, outbox_format)
 DEPLOY_MESSAGE(Record, organisation, kind, release, previous_release, digests, unit_digest, monitoring, ready_paths,
                node, ports, p2p_addresses)
 DEPLOY_FIELDS(ProposalState, id, key, text, voters)
@@ -30,14 +30,15 @@ DEPLOY_MESSAGE(ProcessState, record, is_interrupted, awaits_restart, files, cert
                is_starting, crashes, is_enabled, running_release, not_ready, problems, groups, connected_peers,
                site_links, channel_margins, unavailable_consenters, channels, unapplied_settings, encryption,
                is_partly_encrypted, runs_outside_unit, version, is_primary, stands_by, is_in_sync, rejection)
-DEPLOY_MESSAGE(HostState, install_directory, data_directory, releases, processes, revision, agent_level)
+DEPLOY_FIELDS(Volume, node_name, has_keys, is_running)
+DEPLOY_MESSAGE(HostState, install_directory, data_directory, releases, processes, revision, agent_level, other_volumes)
 DEPLOY_FIELDS(ProcessQuery, files, certificates, groups, monitoring, checks_encryption)
 DEPLOY_MESSAGE(ObserveRequest, processes, verifies_releases, organisation)
 DEPLOY_MESSAGE(LockRequest, owner)
 DEPLOY_MESSAGE(RevisionRequest, organisation, revision)
 DEPLOY_FIELDS(EnrolledGroup, id, governor, is_sm, key_uri)
 DEPLOY_MESSAGE(EnrolRequest, process, chain_id, organisation, address, authority, time_ms, groups, encryption)
-DEPLOY_MESSAGE(CertifyRequest, process, key_file, name, is_sm)
+DEPLOY_MESSAGE(CertifyRequest, process, key_file, name, is_sm, replaces_key)
 DEPLOY_MESSAGE(InstallRequest, process, record, files, unit, restarts, is_rollback, watch_seconds, ready_seconds,
                displaced, companions, encryption, writable_directories, takes_over, leaves_pair, revocations)
 DEPLOY_MESSAGE(UninstallRequest, process)

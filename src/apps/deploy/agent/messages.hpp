@@ -54,6 +54,9 @@ struct ReleaseInfo {
   int protocol = 0;
   std::set<int> store_formats;
   bool is_damaged = false;  // Set only if ObserveRequest::verifies_releases is.
+  // Release 0.4.0 and its agent do not report these (plan/releases.hpp).
+  std::set<std::string> features = {};
+  std::int64_t outbox_format = 0;
 };
 
 // How a node's data is encrypted. Its paths are on the node's host.
@@ -137,12 +140,19 @@ struct ProcessState {
   bool is_ready() const { return is_running && not_ready.empty(); }
 };
 
+// A node's or standby's directory that has no record and was not asked for.
+struct Volume {
+  std::string node_name;  // as in its config.ini
+  bool has_keys = false, is_running = false;
+};
+
 struct HostState {
   std::string install_directory, data_directory;
   std::map<std::string, ReleaseInfo> releases;
   std::map<std::string, ProcessState> processes;  // those that were asked for, and all that have a record
   std::string revision;                           // that of the organisation's last RevisionRequest; may be empty
   int agent_level = 0;
+  std::map<std::string, Volume> other_volumes;  // by the directory's name
 };
 
 struct ProcessQuery {
@@ -201,6 +211,7 @@ struct CertifyRequest {
   using Response = Text;
   std::string process, key_file, name;
   bool is_sm = false;
+  bool replaces_key = false;
 };
 
 // Writes a process's files and unit and puts them into effect, or else restores the previous ones (installation.hpp).

@@ -14,12 +14,15 @@
 #include "apps/deploy/agent/reload_check.hpp"
 #include "apps/deploy/agent/systemd.hpp"
 #include "apps/deploy/file/section.hpp"
+#include "base/config_file.hpp"
 #include "base/text_encoding.hpp"
+#include "client/outbox/store_format.hpp"
 #include "crypto/x509/x509_keys.hpp"
 #include "keys/pem_file.hpp"
 #include "node/config/paths.hpp"
 #include "os/files.hpp"
 #include "os/transfer.hpp"
+#include "protocol/features.hpp"
 #include "server/lock/node_lock.hpp"
 #include "storage/kv/format.hpp"
 #include "storage/kv/rocksdb/encryption/encrypted_folder.hpp"
@@ -141,6 +144,17 @@ Result<ProcessState> observe_process(const HostLayout& layout, const std::string
   return inspected;
 }
 
+std::optional<Volume> observe_volume(const std::string& directory) {
+  Volume volume{.is_running = serves_from(directory)};
+  const AsOwnerOf owner(directory);
+  auto config = ConfigFile::load(directory + "/config.ini");
+  if (!config) return std::nullopt;
+  volume.node_name = config->text_or("node", "name", "");
+  for (const std::string& id : subdirectories_of(directory + "/groups"))
+    volume.has_keys |= node::path_exists(node::group_in(id, fmt::format("{}/groups/{}", directory, id)).key_file);
+  return volume;
+}
+
 }  // namespace
 
 bool serves_from(const std::string& directory) {
@@ -166,10 +180,13 @@ ReleaseInfo describe_release(const HostLayout& layout, const std::string& digest
 }
 
 ReleaseInfo describe_this_release() {
-  return {.protocol = kProtocol,
-          .store_formats = {kv::kFormatVersion, kv::kEncryptedFormatVersion, kv::kPackedFormatVersion,
-                            kv::kPartialCheckpointFormatVersion, kv::kImportedBlocksFormatVersion,
-                            kv::kImportedHistoryFormatVersion}};
+  ReleaseInfo info{.protocol = kProtocol,
+                   .store_formats = {kv::kFormatVersion, kv::kEncryptedFormatVersion, kv::kPackedFormatVersion,
+                                     kv::kPartialCheckpointFormatVersion, kv::kImportedBlocksFormatVersion,
+                                     kv::kImportedHistoryFormatVersion},
+                   .outbox_format = outbox::kStoreFormat};
+  for (const NamedFeature& one : kFeatures) info.features.emplace(one.name);
+  return info;
 }
 
 Result<HostState> observe_host(const HostLayout& layout, const ObserveRequest& request) {
@@ -190,6 +207,9 @@ Result<HostState> observe_host(const HostLayout& layout, const ObserveRequest& r
     auto state = TRY(observe_process(layout, name, query));
     if (state.is_installed() || request.processes.contains(name)) host.processes[name] = std::move(state);
   }
+  for (const std::string& name : subdirectories_of(layout.data_directory))
+    if (auto volume = host.processes.contains(name) ? std::nullopt : observe_volume(layout.directory(name)))
+      host.other_volumes[name] = std::move(*volume);
   return host;
 }
 

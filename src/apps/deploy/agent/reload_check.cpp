@@ -82,7 +82,7 @@ std::vector<std::string> find_unapplied_keys(const std::string& directory) {
   for (const std::string& section : file->sections())
     for (const std::string& key : file->keys(section))
       if (const std::string name = fmt::format("[{}] {}", section, key);
-          !node::has_trait(name, node::kMayLag) && section != "groups" && key != "web3_groups" &&
+          section != "groups" && key != "web3_groups" &&
           std::ranges::count(*differences, name, &node::SettingDifference::name) > 0)
         keys.push_back(fmt::format("{}.{}", section, key));
   return keys;

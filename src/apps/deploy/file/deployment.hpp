@@ -48,6 +48,7 @@ struct CertificateSpec {
   CertificateUse use = CertificateUse::node;
   std::vector<std::string> hosts = {};  // of a server, or of a Fabric node's TLS certificate
   std::string unit = {};                // the role in a Fabric signing certificate
+  bool may_replace_key = false;         // No installed process uses the key, so a revoked key is replaced.
 };
 
 struct Port {

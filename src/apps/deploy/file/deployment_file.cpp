@@ -11,6 +11,7 @@
 
 #include "admin/chain/node_request.hpp"
 #include "admin/layout/chain_config.hpp"
+#include "admin/pki/lifetimes.hpp"
 #include "apps/deploy/file/exporter_section.hpp"
 #include "apps/deploy/file/fabric_section.hpp"
 #include "apps/deploy/file/node_section.hpp"
@@ -153,15 +154,23 @@ Host read_host(Section& section, const Host& defaults, Deployment& deployment) {
   return host;
 }
 
+// Unless new certificates are short-lived too, they are renewed before `doctor --production` asks for it.
+void read_lifetimes(Section& section, Deployment& deployment) {
+  constexpr std::uint64_t kRenewDays = admin::kCertificateDaysMin + 30;
+  const std::uint64_t days = section.number("certificate_days", 820, 2, 36'500);
+  const std::uint64_t renew_days = section.number("renew_days", std::min(kRenewDays, days * 3 / 4), 1, 800);
+  if (renew_days >= days) section.reject("renew_days", "must be less than certificate_days");
+  deployment.certificate_days = static_cast<std::int64_t>(days);
+  deployment.renew_days =
+      std::max(static_cast<std::int64_t>(renew_days), days > kRenewDays ? admin::kCertificateDaysMin : 0);
+}
+
 void read_deployment_and_hosts(SectionList& sections, Deployment& deployment) {
   Section section = sections.single("deployment");
   const Host defaults = read_host_defaults(section, {}, deployment);
   deployment.release_keys = read_release_keys(section);
   deployment.ssh_config = section.path("ssh_config");
-  deployment.certificate_days = static_cast<std::int64_t>(section.number("certificate_days", 820, 2, 36'500));
-  deployment.renew_days = static_cast<std::int64_t>(section.number("renew_days", 60, 1, 800));
-  if (deployment.renew_days >= deployment.certificate_days)
-    section.reject("renew_days", "must be less than certificate_days");
+  read_lifetimes(section, deployment);
   deployment.ready_seconds = static_cast<std::uint32_t>(section.number("ready_seconds", 120, 1, 86'400));
   deployment.upgrade_window = read_window(section);
   for (Section& host : sections.named("host")) {

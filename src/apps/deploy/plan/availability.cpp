@@ -17,22 +17,6 @@ std::optional<std::string> stall_reason(const GroupState& view, const std::set<s
   return admin::standstill(sealers_of(view), node_ids_of(available), voting_of(view));
 }
 
-// Returns how many of the available sealers may fail, whichever they are.
-std::size_t spare_sealers(const GroupState& view, std::set<std::string> available) {
-  std::vector<std::pair<std::uint64_t, std::string>> heaviest;
-  for (const auto& [id, weight] : view.sealers)
-    if (available.contains(id) && (view.working.empty() || view.working.contains(id)))
-      heaviest.emplace_back(weight, id);
-  std::ranges::sort(heaviest, std::greater());
-  std::size_t count = 0;
-  for (const auto& [weight, id] : heaviest) {
-    available.erase(id);
-    if (stall_reason(view, available)) break;
-    ++count;
-  }
-  return count;
-}
-
 // Returns the node that cannot vote while the process is down, or null.
 const Process* interrupted_node(const Context& context, const Process& process) {
   const ProcessState& state = context.state_of(process);
@@ -82,6 +66,21 @@ void guard_group(const Context& context, const Process& node, const std::string&
 }
 
 }  // namespace
+
+std::size_t spare_sealers(const GroupState& view, std::set<std::string> available) {
+  std::vector<std::pair<std::uint64_t, std::string>> heaviest;
+  for (const auto& [id, weight] : view.sealers)
+    if (available.contains(id) && (view.working.empty() || view.working.contains(id)))
+      heaviest.emplace_back(weight, id);
+  std::ranges::sort(heaviest, std::greater());
+  std::size_t count = 0;
+  for (const auto& [weight, id] : heaviest) {
+    available.erase(id);
+    if (stall_reason(view, available)) break;
+    ++count;
+  }
+  return count;
+}
 
 std::set<std::string> available_nodes(const Context& context, const std::string& group, const GroupState& view) {
   std::set<std::string> available = view.answering;

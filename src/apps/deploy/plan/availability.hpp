@@ -20,6 +20,9 @@ std::string missing_sealers(const Context& context);
 // Adds a note for each host or zone whose failure would stall a group.
 void note_single_points_of_failure(const Context& context, Plan& plan);
 
+// Returns how many of the available sealers may fail, whichever they are.
+std::size_t spare_sealers(const GroupState& view, std::set<std::string> available);
+
 // Returns the sealers and observers that are connected and, if they belong to this organisation, ready.
 std::set<std::string> available_nodes(const Context& context, const std::string& group, const GroupState& view);
 

@@ -38,10 +38,31 @@ std::optional<GroupView> Context::view_of(const std::string& group) const {
 std::string Context::node_id(const Process& node, const std::string& group) const {
   if (const AddedGroup* added = deployment.find_added_group(group)) return node_id(node, added->key_group);
   if (local.own_requests.contains(node.name))
-    for (const admin::RequestedGroup& requested : local.own_requests.at(node.name).request.groups)
-      if (requested.id == group) return to_hex(requested.node);
+    if (std::string id = requested_id(local.own_requests.at(node.name).request, group); !id.empty()) return id;
   const auto& groups = state_of(node).groups;
   return groups.contains(group) ? groups.at(group).node_id : "";
+}
+
+std::string Context::node_id(const std::string& node, const std::string& group) const {
+  if (!local.unlisted_requests.contains(node)) return node_id(*deployment.find_process(node), group);
+  const AddedGroup* added = deployment.find_added_group(group);
+  return requested_id(local.unlisted_requests.at(node), added != nullptr ? added->key_group : group);
+}
+
+std::vector<std::string> Context::group_ids() const {
+  std::vector<std::string> ids;
+  std::ranges::transform(deployment.chain.groups, std::back_inserter(ids), &admin::GroupPlan::id);
+  std::ranges::transform(deployment.added_groups, std::back_inserter(ids), &AddedGroup::id);
+  return ids;
+}
+
+std::string Context::reason_to_stay(const std::string& node) const {
+  if (accepts(Risk::outage)) return "";
+  for (const std::string& group : group_ids())
+    if (const auto view = view_of(group);
+        view ? view->has_member(node_id(node, group)) : deployment.find_added_group(group) == nullptr)
+      return fmt::format("{} must leave {} first", node, group);
+  return "";
 }
 
 const Process* Context::witness_for(const GroupView& view, const std::string& group) const {
@@ -106,6 +127,11 @@ Settings settings_in(const std::string& config) {
 
 Settings settings_among(const Files& files) {
   return files.contains(kConfigFile) ? settings_in(files.at(kConfigFile)) : Settings();
+}
+
+std::string requested_id(const admin::NodeRequest& request, const std::string& group) {
+  const auto found = std::ranges::find(request.groups, group, &admin::RequestedGroup::id);
+  return found == request.groups.end() ? "" : to_hex(found->node);
 }
 
 std::string genesis_file(const std::string& group) { return "groups/" + group + "/genesis"; }

@@ -38,6 +38,12 @@ struct Context {
   // Returns the node's ID from its request, which a compromised host cannot change, or else from its host. It is empty
   // if the node has no key yet.
   std::string node_id(const Process& node, const std::string& group) const;
+  // Does the same for a node by its name, which the file need not list any more.
+  std::string node_id(const std::string& node, const std::string& group) const;
+  // Returns the IDs of the groups of [chain], and then those of the added groups.
+  std::vector<std::string> group_ids() const;
+  // Returns why a node that is removed or no longer listed is still needed, or an empty string.
+  std::string reason_to_stay(const std::string& node) const;
   // Returns the nodes whose role is not `removed`.
   std::vector<const Process*> active_nodes() const;
   // Returns true for a removed node and for its services.
@@ -63,6 +69,9 @@ using Settings = std::map<std::string, std::string>;  // by "section.key"
 // These return no settings if config.ini is invalid or absent.
 Settings settings_in(const std::string& config);
 Settings settings_among(const Files& files);
+
+// Returns the node's ID in the group, or an empty string.
+std::string requested_id(const admin::NodeRequest& request, const std::string& group);
 
 std::string genesis_file(const std::string& group);
 // The file exists only while the group is stopped or removed.

@@ -10,10 +10,12 @@
 #include "apps/deploy/agent/group_start.hpp"
 #include "apps/deploy/agent/rebuild_messages.hpp"
 #include "apps/deploy/plan/availability.hpp"
+#include "apps/deploy/plan/facts.hpp"
 #include "apps/deploy/plan/releases.hpp"
 #include "apps/deploy/plan/revisions.hpp"
 #include "apps/deploy/plan/steps/authority_steps.hpp"
 #include "apps/deploy/plan/steps/backup_steps.hpp"
+#include "apps/deploy/plan/steps/certificate_steps.hpp"
 #include "apps/deploy/plan/steps/chain_steps.hpp"
 #include "apps/deploy/plan/steps/fabric_steps.hpp"
 #include "apps/deploy/plan/steps/group_steps.hpp"
@@ -132,11 +134,13 @@ Plan make_plan(const Deployment& deployment, const LocalState& local, const Obse
   plan_processes(context, chain, plan);
   plan_standbys(context, plan);
   coordinate_sites(context, plan);
+  plan_revocations(context, plan);
   plan_authority_changes(context, plan);
   if (options.goal == Goal::apply) plan_added_groups(context, chain, plan);
   if (chain && options.goal == Goal::apply) plan_membership(context, plan);
   plan_fabric(context, plan);
   report_readiness(context, plan);
+  check_facts(context, plan);
   if (chain)
     for (const Genesis& genesis : chain->groups)
       plan.notes.push_back(

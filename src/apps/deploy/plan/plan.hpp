@@ -18,9 +18,10 @@ struct StoredRequest {
   std::string text;
 };
 
-struct SiteAuthorityState {
-  std::string revocation_lists;
-  std::set<std::string> certified_names;  // of its certificates that are neither expired nor revoked
+// A CA's copy of a certificate that is neither expired nor revoked.
+struct IssuedCertificate {
+  std::string name, issuer, text;
+  std::int64_t valid_until_s = 0;
 };
 
 // What a request file says about the earlier CAs of its organisation.
@@ -35,7 +36,7 @@ struct LocalState {
   std::map<std::string, std::string> archives;        // the SHA-256 of each archive, by path
   std::map<std::string, std::string> authorities;     // the certificates of each CA that exists, by directory
   std::string revocation_lists;                       // Their signatures have not been checked.
-  std::map<std::string, SiteAuthorityState> sites;    // by directory
+  std::map<std::string, std::string> site_lists;      // the revocation lists of each site's CA, by directory
   std::map<std::string, StoredRequest> own_requests;  // by node
   std::map<std::string, std::vector<admin::NodeRequest>> requests;  // by other organisation, if its file is present
   std::optional<admin::Invitation> invitation;
@@ -46,6 +47,8 @@ struct LocalState {
   std::vector<std::string> history;                         // see admin/layout/deployment_directory.hpp
   std::map<std::string, std::string> predecessors;  // the certificates of the CAs that ca/ has replaced, by name
   std::map<std::string, FormerAuthorities> former_authorities;  // by other organisation
+  std::map<std::string, std::vector<IssuedCertificate>> issued;  // by the directory of ca/ and of each site's CA
+  std::map<std::string, admin::NodeRequest> unlisted_requests;   // by own node that the file no longer lists
 
   // These are described in steps/backup_steps.hpp.
   std::string recovery_certificate;
@@ -59,6 +62,8 @@ struct HostObservation {
   HostState state;
   std::optional<std::int64_t> clock_ahead_ms = {};  // of the operator's clock
   bool has_wrong_key = false;                       // `error` is an unknown or changed ssh host key.
+  // By group, those of features_in_doubt() that a current node on this host reports as enabled (releases.hpp).
+  std::map<std::string, std::set<std::string>> enabled_features = {};
 };
 using Observations = std::map<std::string, HostObservation>;
 
@@ -75,6 +80,7 @@ struct PlanOptions {
   std::string author = {};                   // who runs the command, and where
   std::vector<std::string> lifted = {};      // the revocations that may be undone, by name (revocations.hpp)
   std::vector<std::string> superseded = {};  // the revisions that may be replaced, by ID (revisions.hpp)
+  bool needs_margin = true;                  // If false, a group's missing fault tolerance is only a note (facts.hpp).
 };
 
 // Steps run in this order.
@@ -114,7 +120,7 @@ struct Step {
   std::string group = {};
   std::string witness = {};                // a node on another host that must confirm what a vote is about
   std::vector<std::string> proposal = {};  // the arguments of `hanse proposal new`
-  std::vector<std::string> revoked_names = {};
+  std::vector<std::string> revoked = {};   // certificates, as PEM
   std::map<std::string, std::string> node_ids = {};  // by group, the keys to copy
   bool restores = false;                             // The host restores a backup first, which may take hours.
   bool runs_alone = false;                           // It closes sessions, so other hosts must not run one meanwhile.
@@ -127,9 +133,12 @@ struct Plan {
   std::vector<std::string> unhealthy;  // processes that should be ready and are not
   std::vector<std::string> waiting;    // what other organisations have to do
   std::vector<std::string> drift;      // how the hosts differ from what was applied, or from the file's release
+  std::vector<std::string> mismatches;  // facts that contradict the file and that no step corrects; they block no step
+  std::vector<std::string> warnings;    // what needs attention although the network matches the file
   std::vector<std::string> notes;
   std::string digest;    // of the steps and their contents
   std::string revision;  // what the directory and the hosts must record before a step changes a process
+  std::vector<std::string> history;  // further lines for the directory's history
 
   // Reloads that can run although the plan cannot finish, so that a broken host holds up no revocation or renewal on
   // the others. A process may have several, of which the first that succeeds is enough.

@@ -4,6 +4,7 @@
 
 #include <fmt/ranges.h>
 
+#include "admin/pki/lifetimes.hpp"
 #include "apps/deploy/plan/test_hosts.hpp"
 #include "crypto/x509/x509_revocation.hpp"
 
@@ -59,11 +60,17 @@ TEST_F(DeployedChain, OnlyReloadsForADenyList) {
 
 TEST_F(DeployedChain, RenewsACertificateOnlyInItsLastDays) {
   constexpr std::int64_t kDayMs = 86'400'000;
-  options.now_ms += 759 * kDayMs;
+  options.now_ms += 699 * kDayMs;
   EXPECT_TRUE(apply().empty());
   options.now_ms += 2 * kDayMs;
   EXPECT_EQ(plan().steps.at(0).action, Action::reload);
   EXPECT_EQ(plan().steps.at(0).certificates.size(), 1u);
+}
+
+TEST_F(DeployedChain, RenewsACertificateBeforeDoctorAsksForIt) {
+  edit(file_with(4, "release = old.tar.gz\nrenew_days = 60"));
+  options.now_ms += (820 - admin::kCertificateDaysMin) * 86'400'000 + 60'000;
+  EXPECT_EQ(plan().steps.size(), 4u);
 }
 
 TEST_F(DeployedChain, CountsTheQuorumByWeight) {

@@ -36,7 +36,7 @@ std::string site_revocation_lists(const Context& context, const Process& node) {
   const LocalState& local = context.local;
   const std::string directory = kSiteAuthorities + node.node;
   if (!node.authority_files.contains(kSiteCaFile) || !local.authorities.contains(directory)) return "";
-  std::string own = local.sites.contains(directory) ? local.sites.at(directory).revocation_lists : "";
+  std::string own = local.site_lists.contains(directory) ? local.site_lists.at(directory) : "";
   const std::string installed =
       installed_revocation_lists(context, kSiteRevocationFile, local.authorities.at(directory));
   if (installed.empty()) return own;
@@ -79,7 +79,7 @@ void add_chain_files(const Context& context, const Process& node, const admin::I
 
 bool needs_restart(const std::string& setting) {
   return std::ranges::none_of(node::config_keys(), [&](const node::ConfigKey& one) {
-    return setting == one.section + '.' + one.key && (one.has(node::kReloads) || one.has(node::kMayLag));
+    return setting == one.section + '.' + one.key && one.has(node::kReloads);
   });
 }
 
@@ -134,7 +134,10 @@ std::string reason_to_issue(const Context& context, const ProcessState& state, c
       certificate->valid_until_s + kSecondsPerDay < authority->valid_until_s)
     return "its expiry date is " + date_of(certificate->valid_until_s);
   // Renewing would certify the revoked key again, so the operator has to delete the key first.
-  const auto lists = x509::keep_lists_of(trusted_authorities(context, spec.authority), context.local.revocation_lists);
+  const std::map<std::string, std::string>& sites = context.local.site_lists;
+  const auto lists =
+      x509::keep_lists_of(trusted_authorities(context, spec.authority),
+                          sites.contains(spec.authority) ? sites.at(spec.authority) : context.local.revocation_lists);
   return is_revoked(*certificate, lists.value_or("")) ? "it is revoked" : "";
 }
 
@@ -152,6 +155,7 @@ WantedFiles wanted_files(const Context& context, const Process& process, const a
       continue;
     }
     wanted.certificates.push_back(spec);
+    wanted.certificates.back().may_replace_key = !state.record.digests.contains(spec.file) && !state.runs_outside_unit;
     wanted.details.push_back(fmt::format("issue {}, because {}", spec.file, reason));
   }
   return wanted;

@@ -10,6 +10,7 @@
 
 #include "apps/deploy/plan/availability.hpp"
 #include "apps/deploy/plan/channel_quorum.hpp"
+#include "apps/deploy/plan/unlisted_work.hpp"
 #include "protocol/release_window.hpp"
 
 namespace hanse::deploy {
@@ -42,6 +43,71 @@ std::string crash_obstacle(const Context& context, const std::string& release) {
       return fmt::format("{} has crashed or stopped since its upgrade; consider `hanse deploy rollback`", process.name);
   }
   return "";
+}
+
+// Returns the release that the process would go back to or first start with. It is unset until it has been uploaded.
+std::optional<ReleaseInfo> release_to_check(const Context& context, const Process& process) {
+  const Record& record = context.state_of(process).record;
+  ReleaseInfo to = release_on_host(context, process.host, wanted_release(context, process));
+  const std::string from = release_on_host(context, process.host, record.release).version;
+  const bool goes_back = context.options.goal == Goal::rollback || version_numbers(to.version) < version_numbers(from);
+  if (to.version.empty() || (!record.release.empty() && (to.version == from || !goes_back))) return std::nullopt;
+  if (to.features.empty() && to.version.starts_with(kOldestPeerRelease)) {
+    for (const NamedFeature& one : kFeatures)
+      if (one.feature <= kLastFeatureOfOldestPeer) to.features.emplace(one.name);
+    to.outbox_format = 1;
+  }
+  return to;
+}
+
+std::set<std::string> lacking_features(const Context& context, const Process& process, const ReleaseInfo& to) {
+  std::set<std::string> names =
+      release_on_host(context, process.host, context.state_of(process).record.release).features;
+  for (const NamedFeature& one : kFeatures) names.emplace(one.name);
+  std::erase_if(names, [&](const std::string& name) { return to.features.empty() || to.features.contains(name); });
+  return names;
+}
+
+// Returns the features that the group has enabled or is voting on, or nothing if no current node has reported them.
+std::optional<std::set<std::string>> features_needed(const Context& context, const std::string& group,
+                                                     std::set<std::string> lacking) {
+  const auto view = context.view_of(group);
+  if (!view || !context.hosts.at(view->node->host).enabled_features.contains(group)) return std::nullopt;
+  std::erase_if(lacking, [&](const std::string& name) {
+    return !context.hosts.at(view->node->host).enabled_features.at(group).contains(name) &&
+           std::ranges::none_of(view->state->open_proposals,
+                                [&](const ProposalState& open) { return open.text.contains("feature_" + name); });
+  });
+  return lacking;
+}
+
+// An operator can vouch for a fact that is missing, but no option overrides a known one.
+void guard_older_release(const Context& context, const Process& process, const ReleaseInfo& to, Step& step) {
+  const Record& record = context.state_of(process).record;
+  const ReleaseInfo from = release_on_host(context, process.host, record.release);
+  const auto doubt = [&](const std::string& reason) {
+    if (!record.release.empty()) refuse(context, step, reason, Risk::version);
+  };
+  if (to.features.empty()) doubt(fmt::format("the features of release {} are unknown", to.version));
+  if (to.store_formats.empty() || !std::ranges::includes(to.store_formats, from.store_formats))
+    doubt(fmt::format("a database may have a store format that release {} cannot open", to.version));
+  // The other processes can go back without the signer, so this is no refusal, which would hold them up.
+  if (process.kind == Kind::signer && to.outbox_format < from.outbox_format && !step.is_refused)
+    step.obstacle = fmt::format("release {} cannot open its outbox", to.version);
+  const std::set<std::string> lacking = lacking_features(context, process, to);
+  if (lacking.empty()) return;
+  std::vector<std::string> groups = context.group_ids();
+  std::ranges::copy(running_unlisted_groups(context, process), std::back_inserter(groups));
+  for (const std::string& group : groups) {
+    const auto needed = features_needed(context, group, lacking);
+    if (!needed) doubt(fmt::format("no current node reports which features {} has enabled", group));
+    if (!needed || needed->empty()) continue;
+    step.obstacle = fmt::format("release {} lacks feature_{}, which {} has enabled or is voting on", to.version,
+                                fmt::join(*needed, ", feature_"), group);
+    step.is_refused = true;
+    step.risks = {};
+    return;
+  }
 }
 
 Step upload_step(const Host& host, const std::string& archive) {
@@ -100,7 +166,16 @@ std::string version_obstacle(std::string_view from, std::string_view to) {
   return is_adjacent ? "" : fmt::format("going from {} to {} would skip a release; upgrade in steps", from, to);
 }
 
+std::set<std::string> features_in_doubt(const Context& context) {
+  std::set<std::string> names;
+  for (const Process& process : context.deployment.processes)
+    if (const auto to = context.is_removed(process) ? std::nullopt : release_to_check(context, process))
+      names.merge(lacking_features(context, process, *to));
+  return names;
+}
+
 void guard_release_change(const Context& context, const Process& process, Step& step) {
+  if (const auto older = release_to_check(context, process)) guard_older_release(context, process, *older, step);
   const ProcessState& state = context.state_of(process);
   const std::string& release = step.install.record.release;
   if (!state.is_installed() || release == state.record.release) return;

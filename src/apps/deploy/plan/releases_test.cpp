@@ -90,10 +90,61 @@ TEST_F(Upgrade, StopsWhenAnUpgradedNodeCrashesAndRollsBackAfterTheFileIsRestored
 TEST_F(Upgrade, SaysWhichStoreFormatPreventsARollback) {
   HostState& host = hosts["host1"].state;
   host.releases[std::string(16, 'a')].store_formats = {4};
-  host.releases[std::string(16, 'b')] = {"0.2.0", kProtocol, {4, 8}};
+  host.releases[std::string(16, 'b')] = {"0.5.0", kProtocol, {4, 8}};
   const Plan planned = plan();
   const Step& step = *std::ranges::find(planned.steps, "node1", &Step::process);
   EXPECT_EQ(step.details.back(), "no rollback is possible once a database has store format 8");
+}
+
+struct Rollback : Upgrade {
+  void SetUp() override {
+    Upgrade::SetUp();
+    apply();
+    options.goal = Goal::rollback;
+  }
+  ReleaseInfo& old_release(const std::string& host) { return hosts[host].state.releases[std::string(16, 'a')]; }
+  std::string obstacle() { return plan().steps.at(0).obstacle; }
+};
+
+TEST_F(Rollback, IsRefusedForAFeatureThatTheOlderReleaseLacksWhateverIsAccepted) {
+  features = {"payment_ids"};
+  options.accepted = {Risk::version, Risk::outage};
+  EXPECT_EQ(apply(), Steps());
+  EXPECT_EQ(obstacle(), "release 0.4.0 lacks feature_payment_ids, which group0 has enabled or is voting on");
+  edit(file_with(7));
+  options.goal = Goal::upgrade;
+  EXPECT_EQ(apply(), Steps()) << "a downgrade";
+}
+
+TEST_F(Rollback, IsRefusedWhileSuchAFeatureIsProposed) {
+  group.open_proposals = {{3, "", "set feature_explicit_grants to 1", {}}};
+  EXPECT_EQ(apply(), Steps());
+}
+
+TEST_F(Rollback, KeepsAFeatureThatTheOlderReleaseHas) {
+  features = {"adjustable_limits"};
+  EXPECT_EQ(apply().size(), 7u);
+}
+
+TEST_F(Rollback, NeedsTheOperatorsWordForAMissingFact) {
+  features.reset();
+  EXPECT_EQ(obstacle(), "no current node reports which features group0 has enabled");
+  features.emplace();
+  old_release("host1").store_formats.erase(9);
+  EXPECT_EQ(obstacle(), "a database may have a store format that release 0.4.0 cannot open");
+  old_release("host1") = {"0.3.0", kProtocol, describe_this_release().store_formats};
+  EXPECT_EQ(obstacle(), "the features of release 0.3.0 are unknown");
+  options.accepted = {Risk::version};
+  EXPECT_EQ(apply().size(), 7u);
+}
+
+TEST(OlderRelease, StartsNoNodeInAGroupThatItCannotFollow) {
+  TestHosts hosts;
+  hosts.edit(TestHosts::file_with(1, "release = new.tar.gz"));
+  hosts.apply();
+  hosts.features = {"payment_ids"};
+  hosts.edit(TestHosts::file_with(1, "release = new.tar.gz") + "[host b]\nrelease = old.tar.gz\n[node b]\nhost = b\n");
+  EXPECT_EQ(std::ranges::count(hosts.apply(), "b start"), 0);
 }
 
 TEST(Versions, MayOnlyAdvanceByOneRelease) {

@@ -20,7 +20,7 @@ constexpr std::size_t kRevisionIdSize = 16;
 std::string directory_digest(const Context& context) {
   std::set<std::string> lines;
   for (const auto& [directory, certificate] : context.local.authorities) lines.insert(directory + certificate);
-  for (const auto& [directory, site] : context.local.sites) lines.insert(directory + site.revocation_lists);
+  for (const auto& [directory, lists] : context.local.site_lists) lines.insert(directory + lists);
   return digest_with_inputs(context, std::move(lines));
 }
 

@@ -115,6 +115,8 @@ void add_revocation_lists(const Files& wanted, const std::string& path, const st
 
 }  // namespace
 
+std::optional<auth::Policy> policy_among(const Files& files) { return access_rules_in(files).policy; }
+
 std::string installed_revocation_lists(const Context& context, const std::string& path,
                                        const std::string& authorities) {
   std::set<std::string> seen;

@@ -5,9 +5,13 @@
 // operator must lift an entry by its name; the name `policy` stands for the access policy as a whole.
 #pragma once
 
+#include "access/auth/policy/policy.hpp"
 #include "apps/deploy/plan/context.hpp"
 
 namespace hanse::deploy {
+
+// Returns the access policy that these files of a process configure, unless it is missing or invalid.
+std::optional<auth::Policy> policy_among(const Files& files);
 
 // Returns the lists that the organisation's processes have in this file and that one of `authorities` signed.
 std::string installed_revocation_lists(const Context& context, const std::string& path, const std::string& authorities);

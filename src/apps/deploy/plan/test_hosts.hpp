@@ -9,6 +9,7 @@
 #include "admin/chain/node_enrolment.hpp"
 #include "admin/chain/organisation.hpp"
 #include "admin/pki/certificate_trust.hpp"
+#include "apps/deploy/agent/observation.hpp"
 #include "apps/deploy/file/deployment_file.hpp"
 #include "apps/deploy/file/test_files.hpp"
 #include "apps/deploy/plan/context.hpp"
@@ -16,6 +17,7 @@
 #include "base/hex.hpp"
 #include "base/temporary_folder.hpp"
 #include "base/utc_time.hpp"
+#include "crypto/x509/x509_server.hpp"
 #include "keys/recovery_key.hpp"
 #include "node/revocation/revocation_record.hpp"
 
@@ -53,6 +55,10 @@ class TestHosts {
 
   virtual Plan plan() {
     refresh_views();
+    for (auto& [name, host] : hosts) {
+      host.enabled_features.clear();
+      if (features) host.enabled_features["group0"] = *features;
+    }
     return make_plan(deployment, local, hosts, options);
   }
 
@@ -93,11 +99,14 @@ class TestHosts {
   Observations hosts;
   PlanOptions options;
   GroupState group;  // `answering` lists only other organisations' nodes.
+  std::optional<std::set<std::string>> features = std::set<std::string>();  // those that a current node reports
   std::string leader = "node0";
   std::string policy;  // the text of access.ini, which edit() reads
 
  protected:
   void record_history(const Plan& planned) {
+    for (const std::string& line : planned.history)
+      if (std::ranges::count(local.history, line) == 0) local.history.push_back(line);
     local.history.push_back(planned.revision);
     for (auto& [name, host] : hosts)
       if (host.error.empty()) host.state.revision = planned.revision;
@@ -105,10 +114,12 @@ class TestHosts {
 
   void run(const Step& step) {
     if (step.action == Action::upload) {
-      const char* version = step.path == "old.tar.gz" ? "0.1.0" : "0.2.0";
+      ReleaseInfo release = describe_this_release();
+      release.version = "0.5.0";
+      if (step.path == "old.tar.gz") release = {"0.4.0", kProtocol, release.store_formats};
       hosts[step.host].has_agent = true;
       hosts[step.host].state.agent_level = kAgentLevel;
-      hosts[step.host].state.releases[release_id_of(local.archives.at(step.path))] = {version, kProtocol};
+      hosts[step.host].state.releases[release_id_of(local.archives.at(step.path))] = release;
     } else if (step.action == Action::back_up) {
       back_up(step);
     } else if (step.action == Action::create_authority) {
@@ -182,7 +193,11 @@ class TestHosts {
     process.files = step.install.files;
     for (const CertificateSpec& spec : step.certificates) {
       const auto validity = x509::Validity::days(deployment.certificate_days);
-      process.files[spec.file] = x509::issue(authority_, spec.name, x509::Usage::node, validity).value().certificate;
+      const x509::Identity& issuer = sites_.contains(spec.authority) ? sites_.at(spec.authority) : authority_;
+      const auto issued = spec.use == CertificateUse::server
+                              ? x509::issue_server(issuer, spec.name, spec.hosts, validity)
+                              : x509::issue(issuer, spec.name, x509::Usage::node, validity);
+      process.files[spec.file] = issued.value().certificate;
       process.certified_keys.insert(spec.file);
     }
     for (const auto& [path, content] : process.files) process.record.digests[path] = content_digest(content);
@@ -215,6 +230,7 @@ class TestHosts {
   TemporaryFolder root_{"deploy"};
   std::string organisation_, directory_ = root_.path() / "organisation";
   x509::Identity authority_;
+  std::map<std::string, x509::Identity> sites_;  // A site that is not listed shares `authority_`.
 };
 
 }  // namespace hanse::deploy

@@ -7,10 +7,14 @@
 #include <algorithm>
 
 #include "admin/layout/deployment_directory.hpp"
+#include "apps/deploy/plan/facts.hpp"
+#include "apps/deploy/plan/releases.hpp"
 #include "apps/deploy/run/organisation_directory.hpp"
 #include "apps/deploy/run/release_trust.hpp"
+#include "apps/deploy/run/remote_group.hpp"
 #include "apps/deploy/run/step_runner.hpp"
 #include "base/utc_time.hpp"
+#include "client/requests/built_in_calls.hpp"
 
 namespace hanse::deploy {
 namespace {
@@ -22,11 +26,14 @@ constexpr auto kObserveInterval = std::chrono::milliseconds(200);
 constexpr auto kInitialWait = std::chrono::seconds(10);
 // How long other organisations' nodes get to connect before the run reports that it waits for them.
 constexpr auto kOutsideWait = std::chrono::seconds(3);
+// How long nodes get to connect to each other before the run fails on a mismatch.
+constexpr auto kMismatchWait = std::chrono::seconds(30);
 // A step that keeps coming back would otherwise restart a node for ever.
 constexpr int kRepeatsMax = 2;
 
 PlanOptions plan_options(const ApplyOptions& options) {
-  return {options.goal, options.accepted, wall_clock_ms(), describe_operator(), options.lifted, options.superseded};
+  return {options.goal,   options.accepted,   wall_clock_ms(),     describe_operator(),
+          options.lifted, options.superseded, options.needs_margin};
 }
 
 // A release that the hosts already have needs no trust, so an older deployment can still be changed and rolled back.
@@ -38,6 +45,35 @@ Result<void> check_uploads(const Deployment& deployment, const LocalState& local
     trusted.insert(step.path);
   }
   return {};
+}
+
+// Any agent can relay these queries. A node that is not current rejects them, which leaves the features unknown.
+void query_features(const Fleet& fleet, const Context& context, Observations& hosts) {
+  const std::set<std::string> names = features_in_doubt(context);
+  std::set<std::string> groups;
+  for (const Process& process : context.deployment.processes)
+    for (const auto& [id, group] : context.state_of(process).groups)
+      if (!names.empty() && group.error.empty()) groups.insert(id);
+  for (const std::string& id : groups) {
+    const auto view = context.view_of(id);
+    if (!view || !context.state_of(*view->node).is_ready()) continue;
+    const auto query = [&]() -> Result<std::set<std::string>> {
+      const auto group = TRY(connect_through_agents(fleet, context.deployment, id, *view->node, nullptr));
+      std::set<std::string> enabled;
+      for (const std::string& name : names)
+        if (TRY(client::ask_setting(*group, "feature_" + name)) == "1") enabled.insert(name);
+      return enabled;
+    };
+    if (auto enabled = query()) hosts.at(view->node->host).enabled_features[id] = std::move(*enabled);
+  }
+}
+
+Result<Plan> observe_and_plan(Fleet& fleet, const Deployment& deployment, const LocalState& local,
+                              const ApplyOptions& options) {
+  Observations hosts = TRY(fleet.observe());
+  const PlanOptions planning = plan_options(options);
+  query_features(fleet, {deployment, local, hosts, planning}, hosts);
+  return make_plan(deployment, local, hosts, planning);
 }
 
 class Run {
@@ -76,14 +112,14 @@ class Run {
   // The local files are read first, so that a mistake in them is reported before any host is contacted.
   Result<void> replan() {
     local_ = TRY(load_local_state(deployment_, archives_));
-    const Observations hosts = TRY(fleet_.observe());
-    result_.remaining = make_plan(deployment_, local_, hosts, plan_options(options_));
+    result_.remaining = TRY(observe_and_plan(fleet_, deployment_, local_, options_));
     return check_uploads(deployment_, local_, plan(), trusted_);
   }
 
   // Returns nothing while it is worth waiting for processes to become ready.
   std::optional<Outcome> settled_outcome() const {
     if (!options_.waits_until_ready) return Outcome::waiting;
+    if (has_converged(plan(), options_.goal)) return Outcome::done;
     const bool has_changed_processes =
         std::ranges::any_of(runs_, [](const auto& run) { return run.first.first >= Action::start; });
     const auto waited = Clock::now() - changed_at_;
@@ -91,9 +127,11 @@ class Run {
     const bool is_stuck = !plan().unhealthy.empty() || std::ranges::any_of(plan().steps, &Step::is_refused);
     if (is_stuck) return waited < limit ? std::nullopt : std::optional(Outcome::failed);
     if (!plan().unknown.empty() && plan().steps.empty()) return Outcome::failed;
+    if (!plan().mismatches.empty())
+      return waited < std::min(limit, kMismatchWait) ? std::nullopt : std::optional(Outcome::failed);
     if (!plan().waiting.empty() && plan().unknown.empty())
       return has_changed_processes && waited < kOutsideWait ? std::nullopt : std::optional(Outcome::waiting);
-    if (plan().steps.empty()) return Outcome::done;
+    if (plan().steps.empty()) return Outcome::failed;
     return waited < limit && has_changed_processes ? std::nullopt : std::optional(Outcome::failed);
   }
 
@@ -125,7 +163,9 @@ class Run {
   // The directory comes first. After an interruption, it must know every revision that it has given to a host.
   Result<void> record_history(const std::vector<const Step*>& steps) {
     if (steps.front()->action < Action::start) return {};
-    TRY(admin::extend_deployment_history(deployment_.directory, {plan().revision}));
+    std::vector<std::string> lines = plan().history;
+    lines.push_back(plan().revision);
+    TRY(admin::extend_deployment_history(deployment_.directory, lines));
     fleet_.store_revision(plan().revision);
     return {};
   }
@@ -157,6 +197,9 @@ class Run {
     progress.duration_ms = std::chrono::duration_cast<std::chrono::milliseconds>(Clock::now() - started).count();
 
     lock.lock();
+    // Each new revocation list has to be distributed, with steps that look like the earlier ones.
+    if (step.action == Action::revoke)
+      std::erase_if(runs_, [](const auto& run) { return run.first.first <= Action::reload; });
     report_(progress);
     result_.steps.push_back(std::move(progress));
     return remark.has_value();
@@ -198,8 +241,8 @@ std::vector<const Step*> next_steps(const Plan& plan) {
 Result<Plan> plan_deployment(const Deployment& deployment, const ApplyOptions& options) {
   auto archives = TRY(hash_archives(deployment));
   const auto local = TRY(load_local_state(deployment, std::move(archives)));
-  const auto hosts = TRY(Fleet(deployment, Fleet::Access::read).observe());
-  Plan plan = make_plan(deployment, local, hosts, plan_options(options));
+  Fleet fleet(deployment, Fleet::Access::read);
+  Plan plan = TRY(observe_and_plan(fleet, deployment, local, options));
   std::set<std::string> trusted;
   TRY(check_uploads(deployment, local, plan, trusted));
   return plan;

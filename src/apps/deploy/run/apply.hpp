@@ -25,10 +25,11 @@ struct ApplyOptions {
   std::string expected_plan;                              // If set, nothing is done unless the plan has this digest.
   std::vector<std::string> lifted = {}, superseded = {};  // as in PlanOptions
   bool waits_until_ready = true;                          // If false, the outcome is `waiting` once no step can run.
+  bool needs_margin = true;                               // as in PlanOptions
 };
 
 enum class Outcome : std::uint8_t {
-  done,     // The hosts match the file, and every process is ready.
+  done,     // See has_converged().
   waiting,  // The rest depends on other organisations.
   failed,
 };

@@ -22,6 +22,15 @@ std::optional<std::int64_t> read_clock_ahead_ms(Connection& agent) {
   return std::clamp<std::int64_t>(reading->time_ms, 0, std::int64_t{1} << 48) - wall_clock_ms();
 }
 
+// The agent of release 0.4.0 reports no rejection. During an upgrade, it also misses keys that no longer have an
+// effect.
+void correct_last_release_report(ProcessState& process) {
+  for (const std::string& problem : process.problems)
+    if (admin::subject_in_last_release(problem) == port::kRejectedFiles) process.rejection = problem;
+  if (process.version.starts_with(kOldestPeerRelease)) return;
+  for (const char* key : {"console.local_role", "limits.strict_nonces"}) std::erase(process.unapplied_settings, key);
+}
+
 }  // namespace
 
 std::string describe_operator() {
@@ -103,9 +112,7 @@ Result<Observations> Fleet::observe(bool verifies_releases) {
     observed.has_agent = true;
     if (state) observed.state = std::move(*state);
     else observed.error = state.error().text;
-    for (auto& [name, process] : observed.state.processes)  // The agent of release 0.4.0 reports no rejection.
-      for (const std::string& problem : process.problems)
-        if (admin::subject_in_last_release(problem) == port::kRejectedFiles) process.rejection = problem;
+    for (auto& [name, process] : observed.state.processes) correct_last_release_report(process);
   });
   return hosts;
 }

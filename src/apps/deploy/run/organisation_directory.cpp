@@ -18,10 +18,11 @@
 #include "apps/deploy/run/fabric_files.hpp"
 #include "apps/deploy/run/release_signature.hpp"
 #include "apps/deploy/run/saved_backups.hpp"
-#include "apps/deploy/run/site_authorities.hpp"
 #include "base/lower_case.hpp"
 #include "base/text_encoding.hpp"
+#include "base/utc_time.hpp"
 #include "crypto/x509/x509_revocation.hpp"
+#include "keys/pem_file.hpp"
 #include "node/config/paths.hpp"
 #include "os/files.hpp"
 
@@ -63,6 +64,9 @@ Result<void> load_requests_of(const Deployment& deployment, const std::string& o
   local.requests[organisation] = std::move(requests);
   const auto text = TRY(decode_text(saved, path));
   local.lost_nodes[organisation] = lost_nodes_in(text);
+  const auto lists = revocation_lists_in(text);
+  if (!lists) return fail(lists.error(), "{} has an invalid revocation list: {}", path, lists.error().text);
+  local.revocation_lists += *lists;
   auto former = read_former_authorities(text, organisation);
   if (!former) return fail(former.error(), "{} has an invalid line about an earlier CA: {}", path, former.error().text);
   local.former_authorities[organisation] = std::move(*former);
@@ -132,6 +136,39 @@ Result<void> check_voting_keys(const Deployment& deployment, const LocalState& l
   return {};
 }
 
+// Returns the CA's revocation lists.
+Result<std::string> load_issued(const Deployment& deployment, const std::string& authority, LocalState& local) {
+  const std::string directory = deployment.directory + "/" + authority;
+  auto lists_text = TRY(admin::pem_if_present(directory + "/crl.pem"));
+  std::vector<x509::RevocationList> lists;
+  if (!lists_text.empty()) lists = TRY(x509::parse_revocation_lists(lists_text));
+  std::error_code absent;
+  for (fs::directory_iterator one(directory + "/issued", absent), end; one != end; one.increment(absent)) {
+    if (one->path().extension() != ".crt") continue;
+    auto text = TRY(read_pem_file(one->path()));
+    const auto parsed = x509::parse_certificate(text);
+    if (!parsed) return fail(parsed.error(), "{}: {}", one->path().string(), parsed.error().text);
+    const auto revokes_it = [&](const x509::RevocationList& list) { return x509::revokes(list, *parsed); };
+    if (parsed->valid_until_s > wall_clock_ms() / 1000 && std::ranges::none_of(lists, revokes_it))
+      local.issued[authority].push_back({parsed->name, parsed->issuer, std::move(text), parsed->valid_until_s});
+  }
+  return lists_text;
+}
+
+Result<void> load_own_requests(const Deployment& deployment, LocalState& local) {
+  std::error_code absent;
+  for (fs::directory_iterator one(deployment.directory + "/requests", absent), end; one != end; one.increment(absent)) {
+    if (one->path().extension() != ".request") continue;
+    auto text = TRY(read_text_file(one->path()));
+    auto request = TRY(admin::read_request(text, one->path()));
+    const std::string name = one->path().stem();
+    if (const Process* node = deployment.find_process(name); node != nullptr && node->kind == Kind::node)
+      local.own_requests[name] = {std::move(request), std::move(text)};
+    else local.unlisted_requests[name] = std::move(request);
+  }
+  return {};
+}
+
 Result<void> load_process_files(const Deployment& deployment, const Process& process, LocalState& local) {
   for (const CertificateSpec& certificate : process.certificates) {
     if (local.authorities.contains(certificate.authority)) continue;
@@ -141,12 +178,7 @@ Result<void> load_process_files(const Deployment& deployment, const Process& pro
   // A node that has returned to Air mode may still have certificates to revoke.
   if (const std::string site = kSiteAuthorities + process.name;
       process.kind == Kind::node && node::path_exists(deployment.directory + "/" + site))
-    local.sites[site] = TRY(load_site_authority(deployment.directory + "/" + site));
-  const std::string path = own_request_path(deployment, process.name);
-  if (process.kind != Kind::node || !node::path_exists(path)) return {};
-  auto text = TRY(read_text_file(path));
-  auto request = TRY(admin::read_request(text, path));
-  local.own_requests[process.name] = {std::move(request), std::move(text)};
+    local.site_lists[site] = TRY(load_issued(deployment, site, local));
   return {};
 }
 
@@ -192,6 +224,8 @@ Result<LocalState> load_local_state(const Deployment& deployment, std::map<std::
   local.history = TRY(admin::read_deployment_history(deployment.directory));
   local.revocation_lists = TRY(load_revocation_lists(deployment));
   for (const Process& process : deployment.processes) TRY(load_process_files(deployment, process, local));
+  TRY(load_own_requests(deployment, local));
+  TRY(load_issued(deployment, kOrganisationCa, local));
   TRY(check_voting_keys(deployment, local));
   local.draft = TRY(admin::draft_request(deployment.directory, deployment.chain));
   TRY(load_predecessors(deployment, local));

@@ -180,7 +180,10 @@ Result<ApplyResult> recover_quorum(const Deployment& deployment, Risks accepted,
   }
   if (TRY(wait_for_nodes(deployment, std::chrono::seconds(deployment.ready_seconds))))
     for (const std::string& path : recovery_files_in(deployment.directory)) TRY(node::remove_tree(path));
-  return apply_deployment(deployment, {}, report);
+  // A rebuilt sealer votes only after further blocks, which an idle group does not commit.
+  ApplyOptions options;
+  options.needs_margin = false;
+  return apply_deployment(deployment, options, report);
 }
 
 }  // namespace hanse::deploy

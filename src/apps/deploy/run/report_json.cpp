@@ -69,6 +69,8 @@ std::string json_of(const Plan& plan) {
   write_texts(json, "unhealthy", plan.unhealthy);
   write_texts(json, "waiting", plan.waiting);
   write_texts(json, "drift", plan.drift);
+  write_texts(json, "mismatches", plan.mismatches);
+  write_texts(json, "warnings", plan.warnings);
   write_texts(json, "notes", plan.notes);
   return json.end_object().take();
 }

@@ -6,10 +6,10 @@
 
 #include "admin/process/member_change.hpp"
 #include "apps/deploy/plan/availability.hpp"
+#include "apps/deploy/plan/facts.hpp"
 #include "apps/deploy/plan/releases.hpp"
 #include "apps/deploy/run/fleet.hpp"
 #include "apps/deploy/run/organisation_directory.hpp"
-#include "base/hex.hpp"
 #include "base/utc_time.hpp"
 
 namespace hanse::deploy {
@@ -51,22 +51,12 @@ GroupStatus group_status(const Context& context, const std::string& id, const Gr
           .open_proposals = view.open_proposals};
 }
 
-std::map<std::string, std::string> node_names(const LocalState& local) {
-  std::map<std::string, std::string> names;
-  for (const auto& [node, stored] : local.own_requests)
-    for (const admin::RequestedGroup& group : stored.request.groups) names[to_hex(group.node)] = node;
-  for (const auto& [organisation, requests] : local.requests)
-    for (const admin::NodeRequest& request : requests)
-      for (const admin::RequestedGroup& group : request.groups)
-        names[to_hex(group.node)] = organisation + "/" + request.node;
-  return names;
-}
-
 }  // namespace
 
 hanse::Verdict verdict_of(const Plan& plan) {
   hanse::Verdict verdict;
   if (!plan.errors.empty() || std::ranges::any_of(plan.steps, &Step::is_refused)) verdict.fail();
+  if (plan.steps.empty() && !plan.mismatches.empty()) verdict.fail();
   for (const std::string& host : plan.unknown) verdict.omit(host);
   for (const std::string& process : plan.unhealthy) verdict.omit(process);
   return verdict;
@@ -74,9 +64,10 @@ hanse::Verdict verdict_of(const Plan& plan) {
 
 hanse::Verdict Status::verdict() const {
   hanse::Verdict verdict = verdict_of(plan);
-  if (!plan.steps.empty() || !plan.waiting.empty() || !plan.drift.empty()) verdict.fail();
-  for (const ProcessStatus& process : processes)
-    if (!process.problems.empty()) verdict.fail();
+  Plan known = plan;  // The verdict already omits what is unknown.
+  known.unknown.clear();
+  known.unhealthy.clear();
+  if (!has_converged(known, Goal::apply) || !plan.warnings.empty()) verdict.fail();
   return verdict;
 }
 
@@ -90,12 +81,8 @@ Result<Status> deployment_status(const Deployment& deployment, bool verifies_rel
                 .node_names = node_names(local),
                 .plan = make_plan(deployment, local, hosts, options)};
   for (const Process& process : deployment.processes) status.processes.push_back(process_status(context, process));
-  for (const admin::GroupPlan& group : deployment.chain.groups)
-    if (const auto view = context.view_of(group.id))
-      status.groups.push_back(group_status(context, group.id, *view->state));
-  for (const AddedGroup& group : deployment.added_groups)
-    if (const auto view = context.view_of(group.id))
-      status.groups.push_back(group_status(context, group.id, *view->state));
+  for (const std::string& id : context.group_ids())
+    if (const auto view = context.view_of(id)) status.groups.push_back(group_status(context, id, *view->state));
   return status;
 }
 

@@ -33,7 +33,7 @@ struct Status {
   std::map<std::string, std::string> node_names;  // by node ID, for all organisations whose requests are here
   Plan plan;
 
-  // Passes if the hosts match the file and every process is ready.
+  // Passes if the deployment has converged (plan/facts.hpp) and there is no warning.
   hanse::Verdict verdict() const;
 };
 

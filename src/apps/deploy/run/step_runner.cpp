@@ -17,7 +17,6 @@
 #include "apps/deploy/run/organisation_directory.hpp"
 #include "apps/deploy/run/remote_group.hpp"
 #include "apps/deploy/run/saved_backups.hpp"
-#include "apps/deploy/run/site_authorities.hpp"
 #include "base/hex.hpp"
 #include "base/utc_time.hpp"
 #include "client/requests/accepting_client.hpp"
@@ -27,6 +26,9 @@
 
 namespace hanse::deploy {
 namespace {
+
+// A site's CA outlives its certificates, so that a renewal never has to reach all hosts at the same time.
+constexpr std::int64_t kSiteAuthorityDays = 36'500;
 
 Result<void> save_public_file(const std::string& path, const std::string& text) {
   TRY(node::create_parent_directories(path));
@@ -92,8 +94,7 @@ Result<std::string> StepRunner::run(const Step& step, const LocalState& local) {
     case Action::stop:
       return TRY(TRY(fleet_.agent(step.host))->call(UninstallRequest{step.process})).note;
     case Action::revoke:
-      TRY(revoke_site_certificates(deployment_.directory + "/" + step.path, step.revoked_names));
-      return "";
+      return revoke(step);
   }
   std::unreachable();
 }
@@ -189,14 +190,27 @@ Result<std::string> StepRunner::create_keys(const Step& step, const LocalState& 
   return "";
 }
 
+Result<admin::Authority*> StepRunner::open_authority(const std::string& directory) {
+  if (!authorities_.contains(directory)) {
+    const admin::AuthorityOptions options{.folder = deployment_.directory + "/" + directory,
+                                          .days = deployment_.certificate_days};
+    authorities_.emplace(directory, TRY(admin::Authority::open(options, deployment_.directory)));
+  }
+  return &authorities_.at(directory);
+}
+
+// Nothing renews a list, so it is valid for as long as a CA.
+Result<std::string> StepRunner::revoke(const Step& step) {
+  const std::scoped_lock lock(authorities_mutex_);
+  admin::Authority* authority = TRY(open_authority(step.path));
+  const auto lists = TRY(authority->revoke(step.revoked, kSiteAuthorityDays));
+  TRY(write_small_file(authority->file("crl.pem"), lists, kPublicMode));
+  return "";
+}
+
 Result<std::string> StepRunner::issue(const CertificateSpec& spec, const std::string& request) {
   const std::scoped_lock lock(authorities_mutex_);
-  if (!authorities_.contains(spec.authority)) {
-    const admin::AuthorityOptions options{.folder = deployment_.directory + "/" + spec.authority,
-                                          .days = deployment_.certificate_days};
-    authorities_.emplace(spec.authority, TRY(admin::Authority::open(options, deployment_.directory)));
-  }
-  const admin::Authority& authority = authorities_.at(spec.authority);
+  const admin::Authority& authority = *TRY(open_authority(spec.authority));
   admin::CertificateChange copies;
   const auto usage = spec.use == CertificateUse::client ? x509::Usage::client : x509::Usage::node;
   auto certificate = TRY(
@@ -205,7 +219,7 @@ Result<std::string> StepRunner::issue(const CertificateSpec& spec, const std::st
           ? authority.answer_server(request, spec.name, spec.hosts, admin::kWeb3CertificateDays, copies)
           : authority.answer(request, spec.name, usage, copies));
   if (!authority.check_key_not_revoked(certificate))
-    return fail(Code::refused, "the key {} belongs to a revoked certificate; delete it on the host and apply again",
+    return fail(Code::bad_key, "the key {} belongs to a revoked certificate; delete it on the host and apply again",
                 spec.key_file);
   TRY(copies.apply({}));
   return certificate;
@@ -217,8 +231,13 @@ Result<void> StepRunner::add_certificates(Connection& agent, const LocalState& l
     if (request.files.contains(spec.file)) continue;
     const bool is_sm =
         spec.use != CertificateUse::server && x509::suite_of(local.authorities.at(spec.authority)) == Suite::sm;
-    const Text signing_request = TRY(agent.call(CertifyRequest{request.process, spec.key_file, spec.name, is_sm}));
-    request.files[spec.file] = TRY(issue(spec, signing_request.text));
+    const auto certify = [&](bool replaces_key) -> Result<std::string> {
+      return issue(
+          spec, TRY(agent.call(CertifyRequest{request.process, spec.key_file, spec.name, is_sm, replaces_key})).text);
+    };
+    auto certificate = certify(false);
+    if (!certificate && certificate.error().code == Code::bad_key && spec.may_replace_key) certificate = certify(true);
+    request.files[spec.file] = TRY(std::move(certificate));
   }
   return {};
 }

@@ -37,6 +37,9 @@ class StepRunner {
                                 const std::vector<CertificateSpec>& certificates, InstallRequest& request);
   Result<std::string> install(const Step& step, const LocalState& local);
   Result<std::string> vote(const Step& step) const;
+  Result<admin::Authority*> open_authority(const std::string& directory);  // The caller holds `authorities_mutex_`.
+  Result<std::string> revoke(const Step& step);
+  // Errors: bad_key (the key belongs to a revoked certificate), and those of the CA.
   Result<std::string> issue(const CertificateSpec& spec, const std::string& request);
 
   const Deployment& deployment_;

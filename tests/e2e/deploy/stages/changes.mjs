@@ -21,7 +21,7 @@ async function reloadForDenyList(operator) {
   const denied = processes.find(process => process.host === second.name).groups[0].node_id;
   operator.set('node node1', { 'p2p.deny': denied });
   assert.deepEqual(actionsIn(await operator.json(0, 'plan')), ['reload']);
-  await operator.expect(0, 'apply');
+  assert.match(await operator.text(1, 'apply'), /tolerates 0 more failures instead of 1/);
   await until('node1 disconnects node2', 30_000, async () => await peerCount() === 2);
   operator.set('node node1', { 'p2p.deny': undefined });
   assert.match(await operator.text(1, 'apply'), /--accept 'lift:node:/);

@@ -7,22 +7,14 @@ import assert from 'node:assert/strict';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { postJson, requestFor } from '../../harness/access.mjs';
-import { hanse, until } from '../../harness/chain.mjs';
+import { until } from '../../harness/chain.mjs';
 import { scenario } from '../../harness/runner.mjs';
 import { withChainInstalledByHand } from '../hand-installation.mjs';
-import { start } from '../hosts.mjs';
 import { assertReceiptsAt, commitTransfer, underLoad } from '../load.mjs';
-import { nodeOf } from '../operator.mjs';
+import { nodeOf, runLocally } from '../operator.mjs';
 import { addGroup, addNodeWithHardwareKey, encryptNode, failOver, kInstalled, replaceAuthority, scheduleBackups, takeOver } from '../production-steps.mjs';
 
 const kWithinMs = 120_000;
-
-// Runs another command than `deploy` in the organisation's directory, and returns its output.
-async function runLocally(operator, ...args) {
-  const { status, stdout, stderr } = await start([hanse, ...args], { cwd: operator.directory }).done;
-  assert.equal(status, 0, `hanse ${args.join(' ')}:\n${stdout}${stderr}`);
-  return stdout;
-}
 
 const callChaincode = (operator, verb, ...args) => runLocally(operator, 'chaincode', verb, 'basic', ...args, '--channel', 'trade', '--dir', '.');
 

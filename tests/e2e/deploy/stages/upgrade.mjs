@@ -3,11 +3,11 @@
 // Rolling upgrades and rollbacks under load.
 //   --from VERSION   the release to upgrade from (default: the last one); "current" uses the binary under test
 import assert from 'node:assert/strict';
-import { kLastRelease } from '../../../released/program.mjs';
-import { option } from '../../harness/chain.mjs';
+import { kLastRelease, releasedProgram } from '../../../released/program.mjs';
+import { hanse, option } from '../../harness/chain.mjs';
 import { scenario } from '../../harness/runner.mjs';
 import { assertReceiptsAt, underLoad } from '../load.mjs';
-import { nodesOf, scenariosOnChain } from '../operator.mjs';
+import { nodesOf, runLocally, scenariosOnChain } from '../operator.mjs';
 import { currentRelease, nextRelease, oldRelease, releaseId } from '../releases.mjs';
 
 async function assertAllRun(operator, release) {
@@ -16,7 +16,7 @@ async function assertAllRun(operator, release) {
 
 async function keepReleaseOnApply(operator, from, to) {
   operator.set('deployment', { release: to });
-  assert.deepEqual((await operator.json(0, 'apply')).steps, []);
+  assert.deepEqual((await operator.json(1, 'apply')).steps, []);
   await assertAllRun(operator, from);
   assert.match(await operator.text(3, 'status'), /hanse deploy upgrade/);
 }
@@ -36,7 +36,7 @@ async function refuseWhileSealerIsDown(operator) {
     assert.match(await operator.text(1, 'upgrade'), /refused.*node1.*is down/);
     assert.deepEqual(await nodesOf(others), before);
   } finally {
-    await operator.expect(0, 'apply');
+    assert.match(await operator.text(1, 'apply'), /start the node: done/);
   }
 }
 
@@ -47,6 +47,13 @@ async function refuseOutsideWindow(operator) {
   const text = await operator.text(1, 'upgrade').finally(() => operator.set('deployment', { upgrade_window: undefined }));
   assert.match(text, /upgrade window/);
   assert.deepEqual(await nodesOf(operator.hosts), before);
+}
+
+async function refuseAfterNewFeature(operator, to) {
+  await operator.expect(0, 'upgrade', '--release', to);
+  await runLocally(operator, 'proposal', 'new', '.', 'setting', 'feature_payment_ids', '1', '--accept', 'irreversible', '--rpc', await operator.hosts[0].url(20200));
+  assert.match(await operator.text(1, 'rollback', '--accept', 'version'), /lacks feature_payment_ids/);
+  await assertAllRun(operator, to);
 }
 
 async function switchUnderLoad(operator, args, release) {
@@ -63,8 +70,14 @@ export default function () {
   const commit = option('from', kLastRelease);
   const from = commit === 'current' ? nextRelease() : oldRelease(commit);
   const to = currentRelease();
-  const prepare = operator => operator.set('deployment', { release: from });
+  // The old release founds the chain, with a setting that its `deploy init` writes.
+  const prepare = operator => {
+    operator.set('deployment', { release: from });
+    operator.set('settings', { 'limits.strict_nonces': 'yes' });
+    if (commit !== 'current') operator.program = releasedProgram(commit);
+  };
   return scenariosOnChain('upgrade', { prepare }, async operator => {
+    operator.program = hanse;
     let receipts = [];
     await scenario('apply does not change the release', () => keepReleaseOnApply(operator, from, to));
     await scenario('an upgrade is refused while a sealer is down', () => refuseWhileSealerIsDown(operator));
@@ -81,5 +94,6 @@ export default function () {
       operator.set('deployment', { release: from });
       await operator.assertIdempotent();
     });
+    if (commit !== 'current') await scenario('a rollback is refused after a new feature', () => refuseAfterNewFeature(operator, to));
   });
 }

@@ -9,6 +9,7 @@
 #include "apps/deploy/plan/steps/authority_steps.hpp"
 #include "apps/deploy/plan/steps/genesis_steps.hpp"
 #include "apps/deploy/plan/steps/protection_steps.hpp"
+#include "base/encoding/base64.hpp"
 #include "base/hex.hpp"
 #include "base/split.hpp"
 #include "base/text_encoding.hpp"
@@ -20,8 +21,8 @@ namespace {
 using admin::Invitation;
 using admin::NodeRequest;
 
-// It is a comment, so that other releases can read the file.
-constexpr std::string_view kLostNodeTag = "# replaces the lost node ";
+// These are comments, so that other releases can read the file.
+constexpr std::string_view kLostNodeTag = "# replaces the lost node ", kListsTag = "# revocation lists ";
 
 // A host that was wiped, or whose disk is not mounted, must not silently become a new member.
 bool has_requested_keys(const Context& context, const Process& node, const NodeRequest& request) {
@@ -75,6 +76,12 @@ std::string lost_node_lines(const Context& context) {
   return lines;
 }
 
+std::string revocation_line(const Context& context) {
+  const std::string lists =
+      x509::keep_lists_of(trusted_authorities(context, kOrganisationCa), context.local.revocation_lists).value_or("");
+  return lists.empty() ? "" : fmt::format("{}{}\n", kListsTag, to_base64(lists));
+}
+
 // Returns the requests that other organisations need: those of the sealers, or else those of the observers.
 std::optional<std::vector<NodeRequest>> plan_own_requests(const Context& context, Plan& plan) {
   const std::vector<const Process*> nodes = context.active_nodes();
@@ -94,7 +101,9 @@ std::optional<std::vector<NodeRequest>> plan_own_requests(const Context& context
   if (!context.deployment.founders.empty() || !context.deployment.invitation.empty() ||
       !context.deployment.members.empty())
     share_file(context, request_file(context.deployment.organisation),
-               lost_node_lines(context) + former_authority_lines(own_former_authorities(context)) + text, plan);
+               lost_node_lines(context) + former_authority_lines(own_former_authorities(context)) +
+                   revocation_line(context) + text,
+               plan);
   return requests;
 }
 
@@ -241,6 +250,15 @@ std::set<std::string> lost_nodes_in(std::string_view requests) {
   for (const std::string& line : split(requests, '\n'))
     if (line.starts_with(kLostNodeTag)) ids.emplace(trimmed(std::string_view(line).substr(kLostNodeTag.size())));
   return ids;
+}
+
+Result<std::string> revocation_lists_in(std::string_view requests) {
+  std::string lists;
+  for (const std::string& line : split(requests, '\n'))
+    if (line.starts_with(kListsTag))
+      lists += "\n" + TRY(from_base64(trimmed(std::string_view(line).substr(kListsTag.size()))));
+  if (!lists.empty()) TRY(x509::parse_revocation_lists(lists));
+  return lists;
 }
 
 std::string request_file(const std::string& organisation) { return organisation + ".request"; }

@@ -157,16 +157,7 @@ std::optional<Step> plan_removal(const Context& context, const Process& process)
   if (!context.state_of(process).is_installed()) return std::nullopt;
   Step step{Action::stop, process.host, process.name,
             fmt::format("stop the {} and keep its data", name_of(process.kind))};
-  const Process& node = *context.deployment.find_process(process.node);
-  for (const admin::GroupPlan& group : context.deployment.chain.groups) {
-    const auto view = context.view_of(group.id);
-    if (!context.accepts(Risk::outage) && (!view || view->has_member(context.node_id(node, group.id))))
-      step.obstacle = fmt::format("{} must leave {} first", node.name, group.id);
-  }
-  for (const AddedGroup& group : context.deployment.added_groups)
-    if (const auto view = context.view_of(group.id);
-        !context.accepts(Risk::outage) && view && view->has_member(context.node_id(node, group.id)))
-      step.obstacle = fmt::format("{} must leave {} first", node.name, group.id);
+  step.obstacle = context.reason_to_stay(process.node);
   if (step.obstacle.empty()) guard_interruption(context, process, step);
   return step;
 }

@@ -125,22 +125,6 @@ void check_site_authority(const Context& context, const Process& node, Plan& pla
                   directory, node.name));
 }
 
-// Returns why the node still needs a service that the file no longer lists, or an empty string. `role` may be the name
-// in the service's certificate.
-std::string reason_to_keep(const Context& context, const std::string& node_name, std::string_view role, Plan& plan) {
-  const Process* node = context.deployment.find_process(node_name);
-  if (node == nullptr || context.is_removed(*node) || context.accepts(Risk::outage)) return "";
-  if (!context.is_known(node->host)) return fmt::format("the state of {} is unknown", node_name);
-  if (find_start(plan, node_name) != nullptr) return fmt::format("{} must be changed first", node_name);
-  const auto is_ready = [&](const Process* service) { return context.state_of(*service).is_ready(); };
-  for (const Kind kind : kEssentialKinds) {
-    const auto others = listed_services(context, node_name, kind);
-    if (role.starts_with(name_of(kind)) && !others.empty() && std::ranges::none_of(others, is_ready))
-      return fmt::format("{} must be ready first", others.front()->name);
-  }
-  return "";
-}
-
 void guard_service_stop(const Context& context, Step& step, Plan& plan) {
   const ProcessState& state = context.hosts.at(step.host).state.processes.at(step.process);
   const bool is_service = state.record.kind != name_of(Kind::node) && state.record.kind != name_of(Kind::exporter) &&
@@ -156,29 +140,26 @@ void wait_for_source(const Context& context, Step& step) {
     step.obstacle = fmt::format("{} must be ready first", source->name);
 }
 
-void plan_revocation(const Context& context, const Process& node, Plan& plan) {
-  const std::string authority = kSiteAuthorities + node.name;
-  const auto site = context.local.sites.find(authority);
-  if (site == context.local.sites.end()) return;
-  std::set<std::string> names = site->second.certified_names;
-  for (const Process& process : context.deployment.processes)
-    if (process.node == node.name) names.erase(site_certificate_name(process));
-  if (names.empty()) return;
-  Step step{.action = Action::revoke,
-            .summary = fmt::format("revoke the access of {} to {}", fmt::join(names, ", "), node.name),
-            .path = authority,
-            .revoked_names = {names.begin(), names.end()}};
-  for (const std::string& name : names)
-    if (step.obstacle.empty()) step.obstacle = reason_to_keep(context, node.name, name, plan);
-  plan.steps.push_back(std::move(step));
-}
-
 }  // namespace
 
 Step* find_start(Plan& plan, const std::string& process) {
   const auto found = std::ranges::find_if(
       plan.steps, [&](const Step& step) { return starts_process(step) && step.process == process; });
   return found == plan.steps.end() ? nullptr : &*found;
+}
+
+std::string reason_to_keep(const Context& context, const std::string& node_name, std::string_view role, Plan& plan) {
+  const Process* node = context.deployment.find_process(node_name);
+  if (node == nullptr || context.is_removed(*node) || context.accepts(Risk::outage)) return "";
+  if (!context.is_known(node->host)) return fmt::format("the state of {} is unknown", node_name);
+  if (find_start(plan, node_name) != nullptr) return fmt::format("{} must be changed first", node_name);
+  const auto is_ready = [&](const Process* service) { return context.state_of(*service).is_ready(); };
+  for (const Kind kind : kEssentialKinds) {
+    const auto others = listed_services(context, node_name, kind);
+    if (role.starts_with(name_of(kind)) && !others.empty() && std::ranges::none_of(others, is_ready))
+      return fmt::format("{} must be ready first", others.front()->name);
+  }
+  return "";
 }
 
 bool changes_all_addresses(const Context& context, const Process& node) {
@@ -211,7 +192,6 @@ void coordinate_sites(const Context& context, Plan& plan) {
     if (process.kind != Kind::node) continue;
     check_site_authority(context, process, plan);
     guard_split(context, process, plan);
-    plan_revocation(context, process, plan);
   }
 }
 

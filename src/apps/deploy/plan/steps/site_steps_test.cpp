@@ -5,6 +5,7 @@
 #include <gtest/gtest.h>
 
 #include "apps/deploy/file/deployment_file.hpp"
+#include "apps/deploy/plan/steps/certificate_steps.hpp"
 #include "apps/deploy/plan/steps/process_steps.hpp"
 #include "base/utc_time.hpp"
 #include "crypto/x509/x509.hpp"
@@ -57,6 +58,7 @@ class SiteSteps : public testing::Test {
     plan_ = {};
     plan_processes(context, chain, plan_);
     coordinate_sites(context, plan_);
+    plan_revocations(context, plan_);
     std::ranges::stable_sort(plan_.steps, {}, &Step::action);
     return plan_;
   }
@@ -176,10 +178,11 @@ TEST_F(SiteSteps, ChangesThatWouldCutANodeFromItsGatewaysAreErrors) {
 TEST_F(SiteSteps, TheCertificateOfARemovedServiceIsRevoked) {
   const std::string first = service_text("rpc r", "h5");
   deploy(first + service_text("rpc s", "h6"));
-  local_.sites["sites/n1"].certified_names = {"node-n1", "rpc-r", "rpc-s"};
+  for (const char* name : {"node-n1", "rpc-r", "rpc-s"})
+    local_.issued["sites/n1"].push_back({name, "ca", certificate_});
   EXPECT_EQ(steps(first), (Texts{"stop s", "revoke "}));
-  EXPECT_EQ(plan_.steps.back().revoked_names, (Texts{"rpc-s"}));
-  local_.sites["sites/n1"].revocation_lists = "a list";
+  EXPECT_EQ(plan_.steps.back().summary, "revoke the access of rpc-s to n1");
+  local_.site_lists["sites/n1"] = "a list";
   plan(first);
   EXPECT_EQ(step("n1").action, Action::reload);
   EXPECT_EQ(step("n1").install.files.at("site/crl.pem"), "a list");
