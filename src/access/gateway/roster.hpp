@@ -39,12 +39,12 @@ class Roster {
   GatewayStats stats() const;
   void set_lists(AccessLists lists);               // any thread
   Result<void> set_peers(const std::vector<std::string>& addresses);  // any thread
-  Result<void> reload_certificates();              // any thread
-  void set_tls(const std::shared_ptr<const net::TlsContext>& tls);  // any thread
-  void look_again();                                                // any thread
-  void release(const Hash& process);                                // any thread
-  Result<void> add_group(GroupMembership group);                    // any thread but those of the loops
-  void remove_group(const std::string& group_id);                   // likewise
+  Result<void> reload_certificates();                                 // any thread
+  void set_tls(const std::shared_ptr<const net::TlsContext>& tls);    // any thread
+  void look_again();                                                  // any thread
+  void release(const Hash& process);                                  // any thread
+  Result<void> add_group(GroupMembership group);                      // any thread but those of the loops
+  void remove_group(const std::string& group_id);                     // likewise
 
   // From sessions, on any loop.
   // The peer's groups have changed; without a hello, it acknowledges a change of ours.

@@ -28,7 +28,7 @@ struct DrillRequest {
 struct DrillCheck {
   std::string subject;
   bool is_good = false;
-  std::string detail;  // What was found, or the cause of the failure.
+  std::string detail;       // What was found, or the cause of the failure.
   bool is_omitted = false;  // It is not good, because it could not be checked.
 };
 

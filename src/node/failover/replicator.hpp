@@ -47,7 +47,7 @@ class Replicator : public std::enable_shared_from_this<Replicator> {
   Stores attached() const;
   Stores groups() const;
   void set_store(const std::string& group, SharedStore store);  // Only on a standby, while nothing writes.
-  void when_replicated(std::move_only_function<void()> then);    // See KvStore::when_replicated().
+  void when_replicated(std::move_only_function<void()> then);   // See KvStore::when_replicated().
 
   // These name a database by its group or its attached name. The setters do not write to it.
   Lineage lineage() const;

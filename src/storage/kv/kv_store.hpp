@@ -155,7 +155,7 @@ class KvStore {
   // from it. io: a write failed half-way, and no other is taken before the store is opened again.
   virtual std::optional<Error> broken() const { return std::nullopt; }
   virtual std::vector<DamagedFile> damaged_files() const { return {}; }  // As far as the errors have named them.
-  virtual std::optional<Error> away() const { return std::nullopt; }  // set while its server does not answer
+  virtual std::optional<Error> away() const { return std::nullopt; }     // set while its server does not answer
   // The writer's, at an orderly end: what only a log holds goes to where the next opening need not read it again, and
   // losable rows become durable. Nothing depends on it.
   virtual void settle() {}
