@@ -98,6 +98,7 @@ GroupHost::Impl::Impl(GroupHostConfig given, std::unique_ptr<ledger::Ledger> ope
       headers(config.key, device_requests, *ledger, peers, *jobs, metrics.dropped_messages,
               [this](CheckedHeaders checked) { inbox.push_answer(std::move(checked)); }),
       monitor(config.key, *ledger, bodies, peers, runtime, metrics, this->log) {
+  if (config.is_placeholder) monitor.mark_as_placeholder();
   if (config.key.device)
     device_votes.emplace(config.key, device_requests, registry, metrics.labels,
                          [this](VoteSigned answer) { inbox.push_answer(std::move(answer)); });
@@ -299,7 +300,7 @@ void GroupHost::Impl::publish_status() {
   metrics.pending.set(static_cast<double>(status.pending));
   metrics.halted.set(status.condition == group::Condition::halted ? 1 : 0);
   metrics.is_current.set(status.head_age.is_current() ? 1 : 0);
-  metrics.votes_lost.set(status.condition == group::Condition::votes_lost ? 1 : 0);
+  metrics.votes_lost.set(status.condition == group::Condition::votes_lost && !config.is_placeholder ? 1 : 0);
   metrics.inbox_size.set(static_cast<double>(inbox.size()));
   metrics.writer_size.set(static_cast<double>(writer->size()));
   metrics.execution_size.set(static_cast<double>(execution->size()));

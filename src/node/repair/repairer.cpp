@@ -25,9 +25,7 @@ bool Repairer::may_rebuild() const {
 std::optional<port::Problem> Repairer::problem() const {
   const std::lock_guard lock(mutex_);
   if (status_.empty()) return std::nullopt;
-  return port::Problem{port::ProblemKind::disk_failing,
-                       context_.damaged ? port::Severity::not_ready : port::Severity::error,
-                       "repairing the database: " + status_,
+  return port::Problem{port::ProblemKind::disk_failing, port::Severity::error, "repairing the database: " + status_,
                        "the node keeps trying; see docs/operate/runbooks/recovery.md#damaged-database"};
 }
 

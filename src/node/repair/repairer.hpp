@@ -28,6 +28,7 @@ class Repairer {
 
   // Starts the thread if there is damage. Returns true once the group must restart. Only one thread may call it.
   bool poll();
+  const std::string& folder() const { return context_.place.folder; }
   void stop() { thread_ = {}; }
   std::optional<port::Problem> problem() const;  // Says what the repair is doing or waiting for. Thread-safe.
 

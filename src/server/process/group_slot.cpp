@@ -308,9 +308,12 @@ bool GroupSlot::must_restart() {
 }
 
 void GroupSlot::answer_copy_request() {
-  if (!running_ || running_->data_folder.empty()) return;
-  const auto copy = [this](const std::string& to) { return running_->host->copy_store(to); };
-  if (const auto answered = node::answer_copy_request(running_->data_folder, copy); !answered)
+  if (!running_ || (running_->data_folder.empty() && !running_->host->config().is_placeholder)) return;
+  const auto copy = [this](const std::string& to) -> Result<void> {
+    if (!running_->host->config().is_placeholder) return running_->host->copy_store(to);
+    return fail(Code::corrupt, "it is damaged and being rebuilt; `hanse doctor` shows the progress");
+  };
+  if (const auto answered = node::answer_copy_request(running_->repairer->folder(), copy); !answered)
     log_.error("cannot copy the database for a backup: {}", answered.error().text);
 }
 

@@ -68,8 +68,8 @@ class QuorumRecovery {
     if (!is_waiting) return "";
     TRY(write_small_file(context_.deployment.directory + "/" + name, encode(own), kPublicMode));
     return fmt::format(
-        "send {} to the other members, who put it next to their deploy.ini and run `hanse deploy recover`. Then do the "
-        "same with their files{}",
+        "send {} to the other members, who put it next to their deploy.ini and run `hanse deploy recover`. Put any "
+        "file that they send back next to yours, and run `hanse deploy recover` again{}",
         name, reasons);
   }
 

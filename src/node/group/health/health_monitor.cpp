@@ -45,6 +45,15 @@ std::optional<Error> HealthMonitor::store_error() const {
 }
 
 Health HealthMonitor::health(const group::GroupStatus& core) const {
+  if (is_placeholder_) {  // Its empty ledger says nothing about the node's votes or the group.
+    Health health;
+    health.ready = false;
+    health.problems = peers_.facts().of_site;
+    health.problems.push_back({port::ProblemKind::behind, port::Severity::not_ready,
+                               "this node neither votes nor answers clients until its database is repaired",
+                               "see docs/operate/runbooks/recovery.md#damaged-database"});
+    return health;
+  }
   const auto view = ledger_.view();
   std::unique_lock lock(mutex_);
   const auto room = low_disk_space_;

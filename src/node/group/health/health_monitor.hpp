@@ -29,6 +29,8 @@ class HealthMonitor {
   // Updates the metrics and the log. The group's strand calls it several times a second.
   void tick(TimeMs now_ms, const group::GroupStatus& core);
 
+  void mark_as_placeholder() { is_placeholder_ = true; }  // See GroupHostConfig. Call it before the first tick.
+
   // Records the error of a failed write. An empty value means that writes succeed again.
   void set_write_error(const std::optional<Error>& error);
   // Returns the error that broke the store, or else the recorded write error.
@@ -51,7 +53,7 @@ class HealthMonitor {
   const Log log_;
   HealthLog health_log_;
   TimeMs checked_disk_ms_ = 0, published_ms_ = 0;
-  bool corruption_reported_ = false;
+  bool corruption_reported_ = false, is_placeholder_ = false;
   struct ComparedHead {
     PeerHead head;
     std::optional<bool> differs = {};

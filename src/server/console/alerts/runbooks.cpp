@@ -64,6 +64,7 @@ std::string_view runbook_for(std::string_view kind, port::Severity severity, boo
   }
   // These kinds have several causes, which the severity tells apart.
   if (kind == "halted" && severity == port::Severity::error) return runbook_for("key");
+  if (kind == "disk_failing" && severity == port::Severity::error) return runbook_for("data");
   if (kind == "disk_failing" && severity == port::Severity::not_ready)
     return "docs/operate/runbooks/sites.md#etcd-or-tikv-failure";
   return runbook_for(kind);

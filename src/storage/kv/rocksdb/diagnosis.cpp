@@ -43,8 +43,7 @@ Error Diagnosis::error_of(const rocksdb::Status& status) {
 }
 
 Error Diagnosis::error_of_read(const rocksdb::Status& status) {
-  const bool is_missing = status.IsPathNotFound() && status.ToString().contains(".sst");
-  return is_missing || is_unreadable_sector(status) ? note_damage(text_of(status)) : error_of(status);
+  return status.IsPathNotFound() || is_unreadable_sector(status) ? note_damage(text_of(status)) : error_of(status);
 }
 
 Error Diagnosis::failed_write(const rocksdb::Status& status) {

@@ -52,6 +52,10 @@ const StoredRequest* plan_enrolment(const Context& context, const Process& node,
                       "mounted, mount it. If its directory is lost, run `hanse deploy rebuild --host {1}`",
                       node.name, node.host),
           plan);
+    if (context.is_known(node.host) && !context.hosts.at(node.host).has_agent)
+      plan.notes.push_back(fmt::format(
+          "{0} was created on {1}, which has no installation now. If it is lost, run `hanse deploy rebuild --host {1}`",
+          node.name, node.host));
     if (is_current(stored->second.request, node, context.local.draft)) return &stored->second;
   }
   if (!context.is_known(node.host)) return nullptr;
