@@ -46,7 +46,7 @@ struct LocalState {
   std::map<std::string, std::set<std::string>> lost_nodes;  // by other organisation; see lost_nodes_in()
   std::vector<std::string> history;                         // see admin/layout/deployment_directory.hpp
   std::map<std::string, std::string> predecessors;  // the certificates of the CAs that ca/ has replaced, by name
-  std::map<std::string, FormerAuthorities> former_authorities;  // by other organisation
+  std::map<std::string, FormerAuthorities> former_authorities;   // by other organisation
   std::map<std::string, std::vector<IssuedCertificate>> issued;  // by the directory of ca/ and of each site's CA
   std::map<std::string, admin::NodeRequest> unlisted_requests;   // by own node that the file no longer lists
 
@@ -118,9 +118,9 @@ struct Step {
   InstallRequest install = {};
   std::vector<CertificateSpec> certificates = {};  // They are issued when the step runs, and added to `install`.
   std::string group = {};
-  std::string witness = {};                // a node on another host that must confirm what a vote is about
-  std::vector<std::string> proposal = {};  // the arguments of `hanse proposal new`
-  std::vector<std::string> revoked = {};   // certificates, as PEM
+  std::string witness = {};                          // a node on another host that must confirm what a vote is about
+  std::vector<std::string> proposal = {};            // the arguments of `hanse proposal new`
+  std::vector<std::string> revoked = {};             // certificates, as PEM
   std::map<std::string, std::string> node_ids = {};  // by group, the keys to copy
   bool restores = false;                             // The host restores a backup first, which may take hours.
   bool runs_alone = false;                           // It closes sessions, so other hosts must not run one meanwhile.
@@ -128,16 +128,16 @@ struct Step {
 
 struct Plan {
   std::vector<Step> steps;
-  std::vector<std::string> errors;     // While there is one, none of `steps` runs.
-  std::vector<std::string> unknown;    // hosts that could not be observed
-  std::vector<std::string> unhealthy;  // processes that should be ready and are not
-  std::vector<std::string> waiting;    // what other organisations have to do
-  std::vector<std::string> drift;      // how the hosts differ from what was applied, or from the file's release
+  std::vector<std::string> errors;      // While there is one, none of `steps` runs.
+  std::vector<std::string> unknown;     // hosts that could not be observed
+  std::vector<std::string> unhealthy;   // processes that should be ready and are not
+  std::vector<std::string> waiting;     // what other organisations have to do
+  std::vector<std::string> drift;       // how the hosts differ from what was applied, or from the file's release
   std::vector<std::string> mismatches;  // facts that contradict the file and that no step corrects; they block no step
   std::vector<std::string> warnings;    // what needs attention although the network matches the file
   std::vector<std::string> notes;
-  std::string digest;    // of the steps and their contents
-  std::string revision;  // what the directory and the hosts must record before a step changes a process
+  std::string digest;                // of the steps and their contents
+  std::string revision;              // what the directory and the hosts must record before a step changes a process
   std::vector<std::string> history;  // further lines for the directory's history
 
   // Reloads that can run although the plan cannot finish, so that a broken host holds up no revocation or renewal on
