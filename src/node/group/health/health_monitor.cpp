@@ -48,10 +48,10 @@ Health HealthMonitor::health(const group::GroupStatus& core) const {
   if (is_placeholder_) {  // Its empty ledger says nothing about the node's votes or the group.
     Health health;
     health.ready = false;
-    health.problems = peers_.facts().of_site;
     health.problems.push_back({port::ProblemKind::behind, port::Severity::not_ready,
                                "this node neither votes nor answers clients until its database is repaired",
                                "see docs/operate/runbooks/recovery.md#damaged-database"});
+    std::ranges::copy(peers_.facts().of_site, std::back_inserter(health.problems));
     return health;
   }
   const auto view = ledger_.view();
