@@ -290,7 +290,7 @@ async function changedByte(chain, nodes, i) {
 }
 
 // Random input makes the newest file of transactions the largest one.
-async function changedTable(chain, nodes, i) {
+async function patchedTable(chain, nodes, i) {
   const sender = accounts[7], first = Number(await rpc(chain.web3(i), 'eth_getTransactionCount', sender.address, 'latest'));
   for (let nonce = first; nonce < first + 20; nonce++) {
     const data = ethers.hexlify(randomBytes(60_000));
@@ -313,7 +313,7 @@ async function aNewChain(chain) {
   expectNothingShown(backup, ...await chain.all(i => nodeOf(chain, i)));
   console.log('with encryption four nodes, their logs and a backup show none');
   await rotateUnderLoad(chain, nodes);
-  await changedTable(chain, nodes, 2);
+  await patchedTable(chain, nodes, 2);
   await changedByte(chain, nodes, 1);
   await kill(nodes[0], 'SIGTERM');
   renameSync(dataOf(chain, 0), join(outside, 'lost'));

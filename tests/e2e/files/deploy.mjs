@@ -40,6 +40,7 @@ export const kDeploy = {
   'a deployment': [
     bootHost, 'deploy init deployed --release {release} --release-sha256 {digest} --host {login}', editDeployment, 'client add deployed operator --role admin --key-file deployed.key',
     { line: 'deploy check deployed', status: [0, 3] }, 'deploy plan deployed', 'deploy apply deployed',
+    'deploy backup deployed', 'deploy rebuild deployed --host host0', 'deploy recover deployed',
     `contract send {payee} --data {input} --from test0 --rpc {url} ${kKey}`, hostRecordsMarker,
     `proposal new deployed governor {test1} 1 --rpc {nativeUrl} ${kKey}`,
     `proposal new deployed rates 100 100 --rpc {nativeUrl} ${kKey}`,

@@ -12,7 +12,7 @@ export const kWithoutVerdict = [
   ...verbs('confidential', 'new-key register replace-key deposit transfer withdraw refresh hold release cancel receipt set-auditor seize recover'),
   ...verbs('crypto paillier', 'new encrypt add decrypt'), ...verbs('crypto group', 'new join sign open'),
   ...verbs('crypto ring', 'parameters new'), ...verbs('crypto zkp', 'commit prove'), ...verbs('crypto vrf', 'new prove'),
-  ...verbs('deploy', 'init apply upgrade rollback vote logs monitoring console agent'),
+  ...verbs('deploy', 'init apply upgrade rollback backup rebuild recover vote logs monitoring console agent'),
   ...verbs('node', 'run request enrol approve configure add promote demote remove replace-keys suspend'),
   ...verbs('site', 'split merge add sync remove renew switch promote accept-files upgrade log'), 'rpc run', 'gateway run', 'executor run',
   ...verbs('bench', 'run prepare transfer erc20 precompiled flood native crypto'), ...verbs('org', 'new trust distrust'),
