@@ -23,5 +23,6 @@ export const kNotExecuted = {
   'Its commands only find the cause, and the remedy is manual or another runbook.': [
     ...sections('runbooks/consensus.md', 'stalled-group', 'lagging-node', 'non-voting-sealer'),
     ...sections('runbooks/network.md', 'rejected-connections', 'duplicate-node-key'),
-    ...sections('runbooks/node.md', 'port-in-use', 'interrupted-command')],
+    ...sections('runbooks/node.md', 'port-in-use', 'interrupted-command'),
+    'runbooks/deployment.md#a-group-has-no-margin', 'runbooks/sites.md#failed-copy'],
 };
