@@ -208,7 +208,7 @@ async function addNode() {
   rejected('doctor chain', /`node add` was interrupted/);
   await kill(command, 'unlink', 1);
   assert.match(run(command), /node1 seals in group other/);
-  assert.deepEqual(readdirSync('chain').sort(), ['ca', 'node0', 'node1', 'sdk']);
+  assert.deepEqual(readdirSync('chain').sort(), ['ca', 'node0', 'node1', 'recovery.key', 'sdk']);
   assert.deepEqual(readdirSync('chain/node1/groups'), ['other']);
 }
 

@@ -43,7 +43,7 @@ Result<std::string> tikv_owner_of(const node::GroupFolder& group) {
 // A standby's directory stands for itself. The node's directory stands for the member that has the newest data.
 Result<LocalNode> member_to_verify(const std::string& folder, const Notify& notify) {
   const auto current = TRY(current_member(folder));
-  const LocalNode member = role_of_folder(folder) == Role::standby ? TRY(load_single_node(folder)) : current.node;
+  LocalNode member = role_of_folder(folder) == Role::standby ? TRY(load_single_node(folder)) : current.node;
   if (!member.config.failover.port) return member;
   const bool is_current = member.name == current.node.name;
   if (is_current && !current.warning.empty()) notify(fmt::format("warning: {}", current.warning));

@@ -94,7 +94,7 @@ Result<void> Repairer::give_up(const Error& damage) {
       others += sealers.weight(*index);
   dispensable_count_ = others >= sealers.quorum() ? dispensable_count_ + 1 : 0;
   const std::string& folder = context_.place.folder;
-  if (dispensable_count_ <= 3U * core.self.value_or(0))
+  if (dispensable_count_ <= std::size_t{3} * core.self.value_or(0))
     return fail(Code::refused, "waiting until the other sealers form a quorum, before downloading the ledger again");
   if (!takes_writes(folder)) return fail(Code::io, "the disk is full or not writable");
   return (damage.cause == Cause::tikv_failure ? give_up_tikv_data : give_up_store)(folder, damage.text);
