@@ -254,7 +254,7 @@ TEST_P(DamagedPair, LosesNoIntactCopyAndNoVote) {
     return std::pair(machines_[1].votes_in(kGroupName, vote_count_), machines_[1].votes_in(kChannelName, vote_count_));
   };
   const auto before = standby_votes();
-  ASSERT_EQ(before.first.size() + before.second.size() < 2 * kSharedCount, is_standby_damaged);
+  ASSERT_EQ(before.first.size() + before.second.size() < std::size_t{2} * kSharedCount, is_standby_damaged);
 
   start(1);
   ASSERT_TRUE(both_report("the primary's database of"));
