@@ -23,7 +23,7 @@ Result<std::vector<Bytes>> keys_of_block(const LedgerView& view, Tag tag, BlockN
 Result<void> each_block_row(const LedgerView& view, Tag tag, BlockNumber number, const RowVisitor& visit) {
   Result<void> visited;
   std::size_t count = 0;
-  const auto scanned =
+  auto scanned =
       view.snapshot().scan(key_of(tag, number), key_of(tag, number + 1), [&](BytesView key, BytesView value) {
         visited = visit(key, value);
         ++count;
