@@ -52,8 +52,8 @@ class Ledger {
 
   std::shared_ptr<const LedgerView> view() const;     // any thread
   std::optional<Error> broken() const { return store_->broken(); }   // any thread; see kv/kv_store.hpp
-  std::vector<kv::DamagedFile> damaged_files() const { return store_->damaged_files(); }  // the same
-  std::optional<Error> away() const { return store_->away(); }                            // the same
+  std::vector<kv::DamagedFile> damaged_files() const { return store_->damaged_files(); }  // any thread
+  std::optional<Error> away() const { return store_->away(); }                            // any thread
   kv::StoreMemory memory() const { return store_->memory(); }        // the same
   std::optional<kv::DiskRoom> disk_room() const { return store_->disk_room(); }  // the same
   std::size_t latest_bytes() const { return latest_->bytes(); }      // the same
