@@ -282,9 +282,9 @@ Result<Block> OrderedChannel::opened_block(std::uint64_t number) const {
 
 // The consenters confirm each other's heads as the sealers of a group do, so half of four suffice.
 HeadReport OrderedChannel::head_report() const {
-  if (!consenter_ || joined_config_) return {height()};
+  if (!consenter_ || joined_config_) return HeadReport::unconfirmed(height());
   const group::HeadAge age = consenter_->status().head_age.after(context_.runtime.steady_ms() - ticked_ms_);
-  if (!age.is_current()) return {height()};
+  if (!age.is_current()) return HeadReport::unconfirmed(height());
   return {height(), static_cast<std::uint64_t>(std::max<TimeMs>(*age.trusted_ms, 0))};
 }
 

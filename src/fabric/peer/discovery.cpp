@@ -127,7 +127,8 @@ void PeerDiscovery::on_probe_result(const std::string& address, const IdentityPt
   contact.remote.identity = is_there ? peer : nullptr;
   contact.remote.status = reported;
   // A peer of release 0.4.0 says only whether it has an orderer.
-  const HeadReport assumed = reported.orderer_link == OrdererLink::none ? HeadReport() : HeadReport{reported.height, 0};
+  const HeadReport assumed =
+      reported.orderer_link == OrdererLink::none ? HeadReport::unconfirmed(0) : HeadReport{reported.height, 0};
   contact.remote.confirmation = Confirmation::of(reported.head.value_or(assumed), sent_ms);
   if (peer) learn(reported.address);
   learn(internal);

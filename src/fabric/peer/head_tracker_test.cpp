@@ -24,7 +24,7 @@ struct Network {
     std::string message = encode(number < own_height ? DeliverResponse{.block = encode(Block{{number}})}
                                                      : DeliverResponse{Status::not_found});
     if (orderer == Orderer::hanse) message += encode(HeadExtension{HeadReport{own_height, 2'000}});
-    if (orderer == Orderer::isolated_hanse) message += encode(HeadExtension{HeadReport{own_height}});
+    if (orderer == Orderer::isolated_hanse) message += encode(HeadExtension{HeadReport::unconfirmed(own_height)});
     return message;
   }
 
@@ -129,6 +129,11 @@ TEST(HeadTracker, PeersCannotKeepEachOtherCurrent) {
     first.add(Confirmation::of(second.report(5, now_ms), now_ms));
     EXPECT_EQ(second.report(5, now_ms).is_current(), now_ms < 10'000);
   }
+}
+
+TEST(HeadReport, KeepsItsAgeOnTheWire) {
+  for (const std::uint64_t age_ms : {0U, 1U, 10'000U})
+    EXPECT_EQ(decode<HeadExtension>(encode(HeadExtension{HeadReport{5, age_ms}}))->head->age_ms, age_ms);
 }
 
 TEST(HeadTracker, RequestsWaitOnlyInTheFirstSeconds) {

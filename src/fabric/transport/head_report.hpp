@@ -10,11 +10,12 @@ namespace hanse::fabric {
 struct HeadReport {
   static constexpr std::uint64_t kCurrentMsMax = 10'000;
 
+  static HeadReport unconfirmed(std::uint64_t height) { return {height, kCurrentMsMax}; }
   bool is_current() const { return age_ms < kCurrentMsMax; }
 
-  // The channel had at most `height` final blocks `age_ms` ago. The default age confirms nothing.
+  // The channel had at most `height` final blocks `age_ms` ago. Protobuf omits zeros, so both defaults must be 0.
   std::uint64_t height = 0;
-  std::uint64_t age_ms = kCurrentMsMax;
+  std::uint64_t age_ms = 0;
   static void fields(auto& self, auto&& field) {
     field(1, self.height);
     field(2, self.age_ms);

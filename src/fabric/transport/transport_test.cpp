@@ -99,7 +99,7 @@ struct IdleBlockSource : BlockSource {
   ConfigPtr config() const override { return nullptr; }
   std::uint64_t height() const override { return 9; }
   Result<std::string> block(std::uint64_t) const override { return fail(Code::not_found, "no block"); }
-  HeadReport head_report() const override { return {}; }
+  HeadReport head_report() const override { return HeadReport::unconfirmed(9); }
   using BlockSource::record_growth;
   using BlockSource::wake_followers;
 };

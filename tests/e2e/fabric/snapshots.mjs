@@ -86,7 +86,7 @@ class SnapshotTest {
     const damaged = join(this.chain.dir, 'damaged');
     cpSync(directory, damaged, { recursive: true });
     appendFileSync(join(damaged, 'txids.data'), 'x');
-    await assert.rejects(joinWith({ directory: damaged }), rejection(/hanse doctor/));
+    await assert.rejects(joinWith({ directory: damaged }), rejection(/txids.data does not match/));
     await until('the node names the file', kWithinMs, async () => (await (await fetch(`${this.chain.console(1)}/problems`)).text()).includes('txids.data does not match'));
     assert.deepEqual(await joinWith(), { channel });
     await waitUntilReady(this.chain, 1);
