@@ -2,8 +2,9 @@
 // Copyright the Hanse authors
 #include "storage/commitment/cached_state.hpp"
 
+#include <boost/container/static_vector.hpp>
+
 #include "codec/tars.hpp"
-#include "storage/commitment/hash_plan.hpp"
 #include "storage/commitment/row_layout.hpp"
 #include "storage/commitment/sized.hpp"
 #include "storage/commitment/state_trie.hpp"
@@ -11,20 +12,41 @@
 namespace hanse::commitment {
 namespace {
 
-// Looks up leaves in the cache. A result is empty if there is no such leaf, and unset if the cache cannot tell. It is
-// valid until the next lookup.
+// Looks up leaves in the cache together.
 class CachedLeaves {
  public:
   CachedLeaves(Suite suite, const NodeCache& cache, NodeCache::Version version)
       : suite_(suite), cache_(cache), version_(version) {}
 
-  std::optional<BytesView> find(const Owner& owner, BytesView key) {
-    const Hash path = path_of(suite_, owner, key);
-    node_ = cache_.find_deepest(owner, path, version_);
-    if (!node_) return owner ? find_in_empty_trie(*owner) : std::nullopt;
+  // `key` must outlive this object.
+  void add(const Owner& owner, BytesView key) {
+    paths_.push_back({owner, {}});
+    keys_.push_back(key);
+  }
+
+  void locate() {
+    std::vector<Hash> once(keys_.size());
+    hash_each(suite_, keys_, once);
+    std::vector<BytesView> row_slots;
+    for (std::size_t i = 0; i < paths_.size(); ++i)
+      if (is_rows_trie(paths_[i].owner)) row_slots.emplace_back(once[i]);
+    std::vector<Hash> twice(row_slots.size());
+    hash_each(suite_, row_slots, twice);
+    for (std::size_t i = 0, row = 0; i < paths_.size(); ++i)
+      paths_[i].path = is_rows_trie(paths_[i].owner) ? twice[row++] : once[i];
+    nodes_ = cache_.find_deepest(paths_, version_);
+  }
+
+  // Returns the values in the order of add(). A value is empty if there is no such leaf, and unset if the cache cannot
+  // tell.
+  std::optional<BytesView> next() {
+    const auto& [owner, path] = paths_[next_];
+    const BytesView key = keys_[next_];
+    const NodePtr& node = nodes_[next_++];
+    if (!node) return owner && has_empty_trie(*owner) ? std::optional(BytesView()) : std::nullopt;
     RowLayout layout;
-    if (!layout.read(*node_)) return std::nullopt;
-    const std::size_t depth = node_->is_top() ? 0 : node_->key().back() + 1u;
+    if (!layout.read(*node)) return std::nullopt;
+    const std::size_t depth = node->is_top() ? 0 : node->key().back() + 1u;
     const Child child = layout.child(depth == 0 ? 0 : nibble_at(path.bytes.data(), depth - 1));
     if (child.kind != Child::branch) return equal(child.key, key) ? child.value : BytesView();
     for (std::size_t i = 0; i < child.key.size() && depth + i < kPathNibbles; ++i)
@@ -34,36 +56,44 @@ class CachedLeaves {
 
  private:
   // An empty trie has no nodes, so only its owner's leaf shows that it is empty.
-  std::optional<BytesView> find_in_empty_trie(const Address& owner) {
-    const auto account = find({}, owner);
-    if (!account || AccountLeaf::of(*account).storage_root) return std::nullopt;
-    return BytesView();
+  bool has_empty_trie(const Address& owner) {
+    const auto [known, is_new] = empty_tries_.try_emplace(owner);
+    if (!is_new) return known->second;
+    CachedLeaves accounts(suite_, cache_, version_);
+    accounts.add({}, owner);
+    accounts.locate();
+    const auto account = accounts.next();
+    return known->second = account && !AccountLeaf::of(*account).storage_root;
   }
 
   const Suite suite_;
   const NodeCache& cache_;
   const NodeCache::Version version_;
-  NodePtr node_;
+  std::vector<BytesView> keys_;
+  std::vector<LeafPath> paths_;
+  std::vector<NodePtr> nodes_;
+  std::size_t next_ = 0;
+  std::map<Address, bool> empty_tries_;
 };
 
-using CachedValue = std::optional<std::optional<Bytes>>;
+// The trie of the rows' account does not hold that account's slots.
+std::optional<Address> slot_owner_in(BytesView key) {
+  if (key.size() != 1 + Address::kSize + Hash::kSize || key[0] != 's') return std::nullopt;
+  const Address owner = Address::of(key.subspan(1));
+  return is_rows_trie(owner) ? std::nullopt : std::optional(owner);
+}
 
-CachedValue cached_account(CachedLeaves& leaves, const Address& address) {
-  const auto value = leaves.find({}, address);
-  if (!value) return std::nullopt;
+CachedValue next_account(CachedLeaves& leaves) {
+  const auto value = leaves.next(), mark = leaves.next();
+  if (!value || !mark) return std::nullopt;
   const AccountLeaf leaf = value->empty() ? AccountLeaf() : AccountLeaf::of(*value);
-  auto key = state::account_key(address);
-  key.bytes[0] = kMarkTag;
-  const auto mark = leaves.find(proof::kRowsAccount, key);
-  if (!mark) return std::nullopt;
   const state::Account account{leaf.balance, leaf.nonce, leaf.code_hash, !mark->empty()};
   if (account == state::Account()) return CachedValue(std::in_place);
   return tars::encode(account);
 }
 
-CachedValue cached_slot(CachedLeaves& leaves, const Address& owner, BytesView slot) {
-  if (is_rows_trie(owner)) return std::nullopt;  // That account's trie does not hold its slots.
-  const auto value = leaves.find(owner, slot);
+CachedValue next_slot(CachedLeaves& leaves) {
+  const auto value = leaves.next();
   if (!value || value->size() > Hash::kSize) return std::nullopt;
   if (value->empty()) return CachedValue(std::in_place);
   Bytes word(Hash::kSize);
@@ -84,11 +114,11 @@ struct NodeReferences {
   void add_children(const Node& node) {
     Children children;
     if (!node.read(children)) return;
-    const BytesView key = node.key();
-    const Owner owner = key[1] != 0 ? Owner(Address::of(key.subspan(2))) : Owner();
-    const std::size_t depth = node.is_top() ? 0 : key.back();
+    const NodePath path(node.key());
+    const Owner& owner = path.owner;
     Bytes nibbles;
-    for (std::size_t i = 0; i < depth; ++i) nibbles.push_back(nibble_at(&key[owner ? 2 + Address::kSize : 2], i));
+    for (std::size_t level = 1; level < path.level; ++level) nibbles.push_back(path.link(level));
+    const std::size_t depth = nibbles.size();
     for (std::size_t x = 0; x < children.size(); ++x) {
       const Child& child = children[x];
       if (child.kind == Child::leaf && !owner && child.value.size() > Hash::kSize)
@@ -104,11 +134,31 @@ struct NodeReferences {
 
 }  // namespace
 
-CachedValue read_cached(Suite suite, const NodeCache& cache, NodeCache::Version version, BytesView state_key) {
-  CachedLeaves leaves(suite, cache, version);
-  if (const auto address = state::account_in(state_key)) return cached_account(leaves, *address);
-  if (state_key.size() != 1 + Address::kSize + Hash::kSize || state_key[0] != 's') return std::nullopt;
-  return cached_slot(leaves, Address::of(state_key.subspan(1)), state_key.last(Hash::kSize));
+std::vector<CachedValue> read_cached(Suite suite, const NodeCache& cache, NodeCache::Version version,
+                                     std::span<const BytesView> state_keys) {
+  constexpr std::size_t kTogether = 128;  // The nodes of this many keys fit easily into the L2 cache.
+  std::vector<CachedValue> values;
+  values.reserve(state_keys.size());
+  for (const auto keys : state_keys | std::views::chunk(kTogether)) {
+    CachedLeaves leaves(suite, cache, version);
+    boost::container::static_vector<FixedBytes<1 + Address::kSize>, kTogether> mark_keys;
+    for (const BytesView key : keys) {
+      if (const auto address = state::account_in(key)) {
+        mark_keys.push_back(state::account_key(*address));
+        mark_keys.back().bytes[0] = kMarkTag;
+        leaves.add({}, key.subspan(1));
+        leaves.add(proof::kRowsAccount, mark_keys.back());
+      } else if (const auto owner = slot_owner_in(key)) {
+        leaves.add(owner, key.last(Hash::kSize));
+      }
+    }
+    leaves.locate();
+    for (const BytesView key : keys)
+      values.push_back(state::account_in(key) ? next_account(leaves)
+                       : slot_owner_in(key)   ? next_slot(leaves)
+                                              : CachedValue());
+  }
+  return values;
 }
 
 // Follows hashes from the root instead of scanning, because an interrupted checkpoint can leave unreachable nodes.

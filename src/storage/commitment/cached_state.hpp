@@ -11,10 +11,13 @@
 
 namespace hanse::commitment {
 
-// Returns the flat state's value for the key of an account or slot at `version`. The inner optional is empty if the
-// state has no such entry. The outer one is empty if the cache cannot tell, as for all other kinds of key.
-std::optional<std::optional<Bytes>> read_cached(Suite suite, const NodeCache& cache, NodeCache::Version version,
-                                                BytesView state_key);
+// The inner optional is empty if the state has no such entry. The outer one is empty if the cache cannot tell.
+using CachedValue = std::optional<std::optional<Bytes>>;
+
+// Returns the flat state's values at `version`. The cache can answer only for the keys of accounts and slots. Keys that
+// are read together are hashed with SIMD, and wait for memory together.
+std::vector<CachedValue> read_cached(Suite suite, const NodeCache& cache, NodeCache::Version version,
+                                     std::span<const BytesView> state_keys);
 
 // Loads the stored nodes of `trie` into the cache until the cache is full, a read fails or a stop
 // is requested. `trie` must be the state at some version of the cache, and `read` must read the database as it was

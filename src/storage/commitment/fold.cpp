@@ -4,6 +4,7 @@
 
 #include <bit>
 #include <numeric>
+#include <ranges>
 
 #include "storage/commitment/node_cache.hpp"
 #include "storage/commitment/sized.hpp"
@@ -11,7 +12,7 @@
 namespace hanse::commitment {
 namespace {
 
-constexpr std::size_t kPrefetchedMax = 128;  // The nodes of this many changes fit easily into the L2 cache.
+constexpr std::size_t kLocatedMax = 128;  // The nodes of this many changes fit easily into the L2 cache.
 constexpr std::size_t kChangesPerThreadMin = 64;
 
 std::uint8_t change_nibble(const LeafChange& change, std::size_t at) { return nibble_at(change.path.bytes.data(), at); }
@@ -83,7 +84,8 @@ TrieUpdate::TrieUpdate(const TrieUpdate& parent, TrieDiff& diff, SpareNodes spar
       spare_(std::move(spare)),
       owner_(parent.owner_),
       merge_(parent.merge_),
-      nibbles_(parent.nibbles_) {}
+      nibbles_(parent.nibbles_),
+      sources_(parent.sources_) {}
 
 TrieUpdate::~TrieUpdate() {
   if (trie_.cache != nullptr) trie_.cache->add_spare(std::move(spare_));
@@ -92,16 +94,20 @@ TrieUpdate::~TrieUpdate() {
 const Hash* TrieUpdate::add(const Owner& owner, const Hash& root, std::span<const LeafChange> changes, Merge merge) {
   owner_ = owner;
   merge_ = std::move(merge);
-  const Hash& empty = proof::empty_root(trie_.suite);
+  sources_.clear();
+  for (const TrieDiffPtr& diff : trie_.diffs | std::views::reverse) sources_.push_back(diff->nodes_of(owner));
+  sources_.emplace_back();
+  if (changes.size() <= kLocatedMax) locate(0, changes);
+  const Hash* next_root = &proof::empty_root(trie_.suite);
   const NodeKey key(owner);
   Draft draft{.layout = RowLayout(true)};
-  if (root != empty && !load(key, root.bytes.data(), draft)) return &empty;
-  if (changes.size() <= kPrefetchedMax) prefetch(1, changes);
+  if (!open(key, root == *next_root ? nullptr : root.bytes.data(), draft)) return next_root;
   Child& top = draft.placed.emplace_back(0, draft.layout).child;
   if (!changes.empty()) fold(top, 0, changes);
-  if (top.kind != Child::none) return &write(key, draft, 0).first->hash;
-  if (draft.was) make(key, 0, draft);
-  return &empty;
+  if (top.kind != Child::none) next_root = &write(key, draft, 0).first->hash;
+  else if (draft.was) make(key, 0, draft);
+  diff_.end_trie(owner, draft.index);
+  return next_root;
 }
 
 BytesView TrieUpdate::add_part(const Owner& owner, BytesView nibbles, std::span<const LeafChange> leaves) {
@@ -122,31 +128,32 @@ Result<void> TrieUpdate::finish() {
   return {};
 }
 
-bool TrieUpdate::load(BytesView key, const std::uint8_t* hash, Draft& draft) {
+// Reserves the draft's entry in the diff, and loads the old node unless `hash` is null.
+bool TrieUpdate::open(BytesView key, const std::uint8_t* hash, Draft& draft) {
   if (error_) return false;
-  auto node = trie_.node(key, hash);
-  if (!node) {
-    error_ = node.error();
-    return false;
+  const std::uint64_t rank = ListedNode::rank_of(key);
+  draft.index = diff_.nodes.size();
+  diff_.nodes.push_back({nullptr, rank});
+  if (hash == nullptr) return true;
+  const Hash wanted = Hash::of({hash, Hash::kSize});
+  for (std::size_t i = 0; i < sources_.size() && !draft.was; ++i) draft.was = advance_to(sources_[i], rank, key, wanted);
+  if (!draft.was) {
+    auto node = trie_.node(key, hash);
+    if (!node) {
+      error_ = node.error();
+      return false;
+    }
+    draft.was = std::move(*node);
   }
-  draft.was = std::move(*node);
   return draft.layout.read(*draft.was);
 }
 
-// Prefetches the branches on these changes' paths from `depth` on, so that cache misses overlap. Node keys cannot be
-// predicted beyond an extension.
-void TrieUpdate::prefetch(std::size_t depth, Changes changes) {
+void TrieUpdate::locate(std::size_t first_level, Changes changes) {
   if (trie_.cache == nullptr) return;
-  std::array<std::uint8_t, kPathNibbles> nibbles;
-  for (; depth < kPathNibbles; ++depth) {
-    key_hashes_.clear();
-    for (const LeafChange& change : changes) {
-      for (std::size_t at = 0; at < depth; ++at) nibbles[at] = change_nibble(change, at);
-      const std::uint64_t hash = HashedKey(NodeKey(owner_, {nibbles.data(), depth})).hash;
-      if (key_hashes_.empty() || key_hashes_.back() != hash) key_hashes_.push_back(hash);
-    }
-    if (trie_.cache->prefetch(key_hashes_) <= key_hashes_.size() / 4) return;
-  }
+  path_prefixes_.clear();
+  for (const LeafChange& change : changes) path_prefixes_.push_back(read_be<std::uint64_t>(change.path.bytes.data()));
+  trie_.cache->locate(owner_, path_prefixes_, first_level, located_);
+  sources_.back() = located_;
 }
 
 const std::uint8_t* TrieUpdate::path_of_leaf(Child& leaf) {
@@ -170,9 +177,9 @@ void TrieUpdate::fold(Child& at, std::size_t depth, Changes changes) {
     nibbles_[fork] = change_nibble(first, fork);
   Draft draft;
   std::optional<Draft::Placed> pushed_down;
-  if (at.kind == Child::branch && fork == end) {
-    if (!load(NodeKey(owner_, {nibbles_.data(), fork}), at.hash, draft)) return;
-  } else if (at.kind != Child::none) {
+  const bool has_branch = at.kind == Child::branch && fork == end;
+  if (!open(NodeKey(owner_, {nibbles_.data(), fork}), has_branch ? at.hash : nullptr, draft)) return;
+  if (!has_branch && at.kind != Child::none) {
     const std::uint8_t x = own_nibble(fork);
     at.item = {};
     if (at.kind == Child::branch) at.key = at.key.subspan(fork + 1 - depth);
@@ -195,7 +202,7 @@ void TrieUpdate::fold_leaf(Child& at, const LeafChange& change) {
 
 // `pushed_down` stood where the branch is put, and becomes its child.
 void TrieUpdate::fold_children(std::size_t fork, Draft& draft, const Draft::Placed* pushed_down, Changes changes) {
-  const bool prefetches = changes.size() > kPrefetchedMax && draft.was;
+  const bool locates = changes.size() > kLocatedMax && draft.was;
   const std::size_t threads_max = std::min(thread_count_, changes.size() / kChangesPerThreadMin);
   boost::container::static_vector<Subtrie, 16> subtries;
   while (!changes.empty()) {
@@ -210,20 +217,20 @@ void TrieUpdate::fold_children(std::size_t fork, Draft& draft, const Draft::Plac
   if (pushed_down != nullptr) draft.placed.push_back(*pushed_down);
   const Subtries all(subtries.data(), subtries.size());
   if (const std::size_t threads = std::min(threads_max, all.size()); threads > 1)
-    fold_in_parallel(fork, all, threads, prefetches);
-  else fold_subtries(fork, all, prefetches);
+    fold_in_parallel(fork, all, threads, locates);
+  else fold_subtries(fork, all, locates);
 }
 
-void TrieUpdate::fold_subtries(std::size_t fork, Subtries subtries, bool prefetches) {
+void TrieUpdate::fold_subtries(std::size_t fork, Subtries subtries, bool locates) {
   for (const auto& [placed, changes] : subtries) {
     nibbles_[fork] = placed->x;
-    if (prefetches && changes.size() <= kPrefetchedMax) prefetch(fork + 1, changes);
+    if (locates && changes.size() <= kLocatedMax) locate(fork + 2, changes);
     fold(placed->child, fork + 1, changes);
   }
 }
 
 // Each thread takes several neighbouring subtries, so that its hashes still fill the SIMD lanes.
-void TrieUpdate::fold_in_parallel(std::size_t fork, Subtries subtries, std::size_t thread_count, bool prefetches) {
+void TrieUpdate::fold_in_parallel(std::size_t fork, Subtries subtries, std::size_t thread_count, bool locates) {
   constexpr std::size_t kNodesPerChange = 4;
   std::vector<TrieDiff> diffs(thread_count);
   std::vector<std::unique_ptr<TrieUpdate>> updates;
@@ -238,7 +245,7 @@ void TrieUpdate::fold_in_parallel(std::size_t fork, Subtries subtries, std::size
     updates.emplace_back(new TrieUpdate(*this, diffs[i], spare_.take(thread_count - i, node_count)));
   }
   trie_.threads.for_each(thread_count, [&](std::size_t i) {
-    updates[i]->fold_subtries(fork, share(i), prefetches);
+    updates[i]->fold_subtries(fork, share(i), locates);
     if (!updates[i]->error_) updates[i]->plan_.run();
   });
   for (const Subtrie& subtrie : subtries) subtrie.placed->child.height = -1;
@@ -264,6 +271,7 @@ void TrieUpdate::close_branch(Child& at, std::size_t depth, std::size_t fork, Dr
   if (draft.was) make(key, 0, draft);
   at = {};
   if (present == 0) return;
+  collapsed_.push_back(draft.was);
   const auto x = static_cast<std::uint8_t>(std::countr_zero(present));
   const auto placed = std::ranges::find(draft.placed, x, &Draft::Placed::x);
   at = moved_up(placed == draft.placed.end() ? draft.layout.child(x) : placed->child, x, extension);
@@ -368,7 +376,7 @@ std::uint8_t* TrieUpdate::write_tail(const Child& child, std::uint8_t* out) {
 Node* TrieUpdate::make(BytesView key, std::size_t row_size, Draft& draft) {
   auto node = spare_.make(key, row_size);
   Node* const made = node.get();
-  diff_.nodes.push_back({std::move(node), HashedKey(key).hash, std::move(draft.was)});
+  diff_.nodes[draft.index].node = std::move(node);
   return made;
 }
 

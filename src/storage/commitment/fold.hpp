@@ -52,6 +52,7 @@ class TrieUpdate {
       std::uint8_t x;
       Child child;
     };
+    std::size_t index = 0;  // Its entry in the diff, which precedes those of its children.
     NodePtr was;
     RowLayout layout;
     boost::container::static_vector<Placed, 16> placed;
@@ -65,15 +66,15 @@ class TrieUpdate {
   using Subtries = std::span<const Subtrie>;
 
   TrieUpdate(const TrieUpdate& parent, TrieDiff& diff, SpareNodes spare);  // Updates subtries for `parent`.
-  void fold_subtries(std::size_t fork, Subtries subtries, bool prefetches);
-  void fold_in_parallel(std::size_t fork, Subtries subtries, std::size_t thread_count, bool prefetches);
+  void fold_subtries(std::size_t fork, Subtries subtries, bool locates);
+  void fold_in_parallel(std::size_t fork, Subtries subtries, std::size_t thread_count, bool locates);
   void fold(Child& at, std::size_t depth, Changes changes);
   void fold_leaf(Child& at, const LeafChange& change);
   void fold_children(std::size_t fork, Draft& draft, const Draft::Placed* pushed_down, Changes changes);
   void close_branch(Child& at, std::size_t depth, std::size_t fork, Draft& draft);
   Child moved_up(Child only, std::uint8_t x, BytesView extension);
-  bool load(BytesView key, const std::uint8_t* hash, Draft& draft);
-  void prefetch(std::size_t depth, Changes changes);
+  bool open(BytesView key, const std::uint8_t* hash, Draft& draft);
+  void locate(std::size_t first_level, Changes changes);
   const std::uint8_t* path_of_leaf(Child& leaf);
   std::pair<const Node*, int> write(BytesView key, Draft& draft, std::size_t depth);  // the node, and its height
   BytesView leaf_node(Child& leaf, std::size_t depth);
@@ -89,10 +90,14 @@ class TrieUpdate {
   Merge merge_;
   std::array<std::uint8_t, kPathNibbles> nibbles_{};  // The path to the current node.
   Bytes value_;
-  std::vector<std::uint64_t> key_hashes_;
+  // The old nodes that the update has not passed yet: those of each diff, newest first, and then of `located_`.
+  std::vector<ListedNodes> sources_;
+  std::vector<ListedNode> located_;
+  std::vector<std::uint64_t> path_prefixes_;
+  std::vector<NodePtr> collapsed_;  // Their last child has moved up, and still borrows their bytes.
   std::optional<Error> error_;
   std::size_t thread_count_ = 1;
-  std::vector<std::unique_ptr<TrieUpdate>> finished_;  // Only their plans are still used: subtries borrow from them.
+  std::vector<std::unique_ptr<TrieUpdate>> finished_;  // Subtries still borrow from their plans and nodes.
 };
 
 }  // namespace hanse::commitment

@@ -8,7 +8,7 @@
 #include <memory_resource>
 #include <vector>
 
-#include "crypto/suite.hpp"
+#include "storage/commitment/node.hpp"
 
 namespace hanse::commitment {
 
@@ -16,10 +16,6 @@ using Hole = std::uint8_t*;  // 32 bytes that get a hash
 
 constexpr std::size_t kHashItemSize = 1 + Hash::kSize;  // a hash as an item of RLP
 constexpr std::uint8_t kEmptyItem = 0x80, kHashItem = 0xa0;
-
-constexpr std::uint8_t nibble_at(const std::uint8_t* path, std::size_t at) {
-  return at % 2 != 0 ? path[at / 2] & 15 : path[at / 2] >> 4;
-}
 
 std::size_t list_head_size(std::size_t items_size);
 std::uint8_t* put_list_head(std::uint8_t* out, std::size_t items_size);  // Returns the address of the first item.

@@ -42,6 +42,11 @@ NodeKey::NodeKey(const Owner& owner, BytesView nibbles) {
   bytes_[size_++] = static_cast<std::uint8_t>(nibbles.size());
 }
 
+NodePath::NodePath(BytesView key)
+    : owner(key[1] != 0 ? Owner(Address::of(key.subspan(2))) : Owner()),
+      level(key.back() == kTopDepth ? 0 : key.back() + 1U),
+      packed(key.subspan(key.size() - 1 - level / 2, level / 2)) {}
+
 boost::intrusive_ptr<Node> Node::make(BytesView key, std::size_t row_size, NodePtr spare) {
   const std::size_t size = lines_for(key.size(), row_size) * kLineBytes;
   auto* const memory = static_cast<char*>(spare ? const_cast<Node*>(spare.detach()) : ::operator new(size));

@@ -10,7 +10,6 @@
 #include <boost/smart_ptr/intrusive_ptr.hpp>
 #include <optional>
 
-#include "base/seeded_hash.hpp"
 #include "crypto/suite.hpp"
 
 namespace hanse::commitment {
@@ -19,6 +18,10 @@ constexpr std::uint8_t kNodeTag = 0x96;   // the first byte of a node's key (sto
 constexpr std::uint8_t kTopDepth = 0xff;  // the last byte of a top node's key
 constexpr std::size_t kPathNibbles = 2 * Hash::kSize;
 constexpr std::size_t kLineBytes = 64;  // The size of a CPU cache line. A node occupies whole lines.
+
+constexpr std::uint8_t nibble_at(const std::uint8_t* path, std::size_t at) {
+  return at % 2 != 0 ? path[at / 2] & 15 : path[at / 2] >> 4;
+}
 
 using Owner = std::optional<Address>;  // The account that owns a storage trie. Unset for the account trie.
 
@@ -87,18 +90,21 @@ class Node {
   std::uint32_t key_size_, row_size_;  // both follow in the same allocation
 };
 
-// A node key with its precomputed hash, so that a lookup touches only the node that it finds.
-struct HashedKey {
-  explicit HashedKey(BytesView key) : bytes(key), hash(seeded_hash(key)) {}
-  bool operator==(const HashedKey& other) const { return hash == other.hash && equal(bytes, other.bytes); }
-  struct Hasher {
-    using is_avalanching = void;
-    std::size_t operator()(const HashedKey& key) const { return key.hash; }
-  };
+// The parts of a node's key. They borrow its bytes.
+struct NodePath {
+  explicit NodePath(BytesView key);
+  // Returns the link to follow from a position at `level`. A top node has only link 0.
+  std::uint8_t link(std::size_t level) const { return level == 0 ? 0 : nibble_at(packed.data(), level - 1); }
 
-  BytesView bytes;
-  std::uint64_t hash;
+  Owner owner;
+  std::size_t level;  // 0 for a top node, and otherwise one more than the number of nibbles
+  BytesView packed;   // two nibbles per byte
 };
+
+// Reads a byte of each line. A loop of such loads overlaps their misses, and unlike prefetches they are never dropped.
+inline void load(const Node& node, std::size_t lines) {
+  for (std::size_t i = 0; i < lines; ++i) static_cast<void>(reinterpret_cast<const volatile char*>(&node)[i * kLineBytes]);
+}
 
 // Prefetches a node's first cache lines. Nodes are scattered in memory, so cache misses would otherwise dominate.
 inline void fetch(const Node* node, std::size_t lines = 1) {

@@ -3,20 +3,27 @@
 // A write-back cache of the decided state's trie nodes. Dirty nodes are saved by periodic checkpoints, so a node that
 // changes in every block is written once per checkpoint. A node cannot be evicted until it has been saved.
 //
-// The cache holds the newest node for each key, with the version that created it. The nodes that the last blocks
-// replaced are kept for a while, for readers that are a little behind. One thread adds diffs, saves and trims. Any
-// thread may read and preload.
+// The cache links the newest nodes by their paths (linked_node.hpp). Undecided blocks never enter it, so a checkpoint
+// sees exactly one decided version. The nodes that the last blocks replaced are kept for a while, for readers that are
+// a little behind. One thread adds diffs, saves and trims. Any thread may read and preload.
 #pragma once
 
-#include <boost/unordered/unordered_flat_set.hpp>
+#include <boost/unordered/unordered_flat_map.hpp>
 #include <deque>
 #include <mutex>
 #include <shared_mutex>
 
+#include "base/seeded_hash.hpp"
+#include "storage/commitment/linked_node.hpp"
 #include "storage/commitment/spare_nodes.hpp"
 #include "storage/commitment/trie_diff.hpp"
 
 namespace hanse::commitment {
+
+struct LeafPath {
+  Owner owner;
+  Hash path;
+};
 
 class NodeCache {
  public:
@@ -25,12 +32,14 @@ class NodeCache {
   explicit NodeCache(std::size_t bytes_max);
 
   NodePtr find(BytesView key, const Hash& hash) const;  // Returns null on a miss.
-  // Returns the deepest cached node on a path, or null if there is none or it has changed since `version`.
-  NodePtr find_deepest(const Owner& owner, const Hash& path, Version version) const;
-  // Returns at least those nodes of a recent version that had not been saved then, or null if some are gone.
-  TrieDiffPtr unsaved_at(Version version) const;
-  // Prefetches the nodes with these key hashes into the CPU cache, and returns how many were found.
-  std::size_t prefetch(std::span<const std::uint64_t> key_hashes) const;
+  // The next two functions descend along all paths together, so that their CPU cache misses overlap.
+  // Returns the deepest cached node on each path, or null if there is none or it has changed since `version`.
+  std::vector<NodePtr> find_deepest(std::span<const LeafPath> paths, Version version) const;
+  // Replaces `nodes` with the newest nodes from `first_level` down along these sorted paths, in the order of a TrieDiff.
+  void locate(const Owner& owner, std::span<const std::uint64_t> path_prefixes, std::size_t first_level,
+              std::vector<ListedNode>& nodes) const;
+  // Returns at least those nodes of a recent version that had not been saved then, or nothing if some are gone.
+  std::optional<std::vector<TrieDiffPtr>> unsaved_at(Version version) const;
   std::size_t bytes() const;
   // Lends recycled memory to a trie update, which returns what it has not used through add_spare().
   SpareNodes take_spare() const;
@@ -50,59 +59,35 @@ class NodeCache {
   void trim();  // Evicts the saved nodes that changed longest ago until the cache is within its limit.
 
  private:
-  struct Entry {
-    std::uint64_t key_hash;
-    mutable NodePtr node;  // replaced only by one with the same key
-    mutable std::uint64_t lines : 24;
-    mutable Version version : 40;
-  };
-  // A bare hash is equal to each key that has it.
-  struct Hasher : HashedKey::Hasher {
-    using is_transparent = void;
-    using HashedKey::Hasher::operator();
-    std::size_t operator()(const Entry& entry) const { return entry.key_hash; }
-    std::size_t operator()(const TrieDiff::Written& written) const { return written.key_hash; }
-    std::size_t operator()(std::uint64_t hash) const { return hash; }
-  };
-  struct Equal {
-    using is_transparent = void;
-    bool operator()(std::uint64_t hash, const Entry& entry) const { return hash == entry.key_hash; }
-    bool operator()(const HashedKey& key, const Entry& entry) const {
-      return key.hash == entry.key_hash && equal(key.bytes, entry.node->key());
-    }
-    // Comparing the pointers first avoids a cache miss on the key.
-    bool operator()(const TrieDiff::Written& written, const Entry& entry) const {
-      return written.key_hash == entry.key_hash &&
-             (written.was == entry.node || equal(written.node->key(), entry.node->key()));
-    }
-    bool operator()(const Entry& one, const Entry& entry) const {
-      return one.key_hash == entry.key_hash && equal(one.node->key(), entry.node->key());
-    }
-  };
   // The nodes that one block replaced.
   struct Replaced {
-    std::vector<Entry> entries;
-    NodeIndex index;
+    std::unique_ptr<TrieDiff> diff = std::make_unique<TrieDiff>();
+    std::vector<std::uint32_t> lines;  // of each node
     std::size_t bytes = 0;
   };
-  void insert(const TrieDiff::Written& written, Replaced& replaced);
-  void replace(const Entry& entry, const NodePtr& next, Replaced& replaced);
-  void count_unsaved(const Node& node);
-  void evict();
+  struct OwnerHash {
+    std::size_t operator()(const Owner& owner) const { return owner ? seeded_hash(*owner) : 0; }
+  };
+  const LinkedNode* top_of(const Owner& owner) const;
+  void replace(LinkedNode& top, const ListedNode& next, Replaced& replaced);
+  void mark_changed(LinkedNode& position);
+  std::shared_ptr<TrieDiff> changed_since(Version version) const;
+  void evict(std::vector<NodePtr>& evicted);
 
   const std::size_t trail_bytes_max_, spare_bytes_max_, nodes_bytes_max_;
   mutable std::shared_mutex mutex_;
-  boost::unordered_flat_set<Entry, Hasher, Equal> nodes_;
+  boost::unordered_flat_map<Owner, LinkedNode, OwnerHash> tops_;
   std::deque<Replaced> trail_;
   mutable std::mutex spare_mutex_;
   mutable SpareNodes spare_;
   std::size_t nodes_bytes_ = 0, unsaved_bytes_ = 0, trail_bytes_ = 0;
   Version version_ = 0;
-  Version taken_ = 0;     // Entries up to this version have been handed to a checkpoint.
-  Version saved_ = 0;     // Entries up to this version are in the database.
+  Version taken_ = 0;     // Nodes up to this version have been handed to a checkpoint.
+  Version saved_ = 0;     // Nodes up to this version are in the database.
   Version saved_at_ = 0;  // The version at which the last checkpoint was complete.
+  Version oldest_ = 0;    // All nodes before this version have been evicted.
   bool has_evicted_ = false;
-  bool may_evict_ = true;  // False from an eviction that found nothing until the next checkpoint.
+  bool may_evict_ = true;  // False from an eviction that found too little until the next checkpoint.
 };
 
 }  // namespace hanse::commitment

@@ -6,8 +6,6 @@
 #include <map>
 #include <mutex>
 
-#include "storage/commitment/hash_plan.hpp"
-#include "storage/commitment/node_cache.hpp"
 #include "storage/commitment/row_layout.hpp"
 
 namespace hanse::commitment {
@@ -40,7 +38,7 @@ class Ways {
       });
       for (std::size_t i = 0; i < steps.size(); ++i) {
         if (!nodes[i]) continue;
-        found.emplace(HashedKey(nodes[i]->key()), nodes[i]);
+        found.emplace(as_text(nodes[i]->key()), nodes[i]);
         go_below(steps[i], *nodes[i]);
       }
     }
@@ -83,14 +81,8 @@ class Ways {
   }
 
   void go_to(Step step) {
-    if (const NodePtr node = in_memory(step.key, step.hash)) go_below(step, *node);
+    if (const NodePtr node = trie_.in_memory(step.key, step.hash)) go_below(step, *node);
     else missing_.push_back(std::move(step));
-  }
-
-  NodePtr in_memory(BytesView key, const Hash& hash) const {
-    for (const TrieDiffPtr& diff : trie_.diffs)
-      if (NodePtr found = diff->find(HashedKey(key), hash)) return found;
-    return trie_.cache != nullptr ? trie_.cache->find(key, hash) : nullptr;
   }
 
   void go_below(const Step& step, const Node& node) {
@@ -138,10 +130,8 @@ Trie with_read_ahead(const Trie& trie, std::function<std::vector<BytesView>()> r
   // The copies of the function share what has been read.
   together.find = [&trie, rows = std::move(rows), read = std::move(read), ahead = std::make_shared<ReadAhead>()](
                       BytesView key, const Hash& hash) -> Result<NodePtr> {
-    if (trie.cache != nullptr)
-      if (NodePtr node = trie.cache->find(key, hash)) return node;
     std::call_once(ahead->once, [&] { ahead->nodes = nodes_on_ways(trie, rows(), read); });
-    const auto found = ahead->nodes.find(HashedKey(key));
+    const auto found = ahead->nodes.find(as_text(key));
     if (found != ahead->nodes.end() && found->second->hash == hash) return found->second;
     return trie.find ? trie.find(key, hash) : NodePtr();
   };

@@ -6,12 +6,16 @@
 
 #include <boost/unordered/unordered_flat_map.hpp>
 
+#include "base/seeded_hash.hpp"
 #include "storage/commitment/trie.hpp"
 
 namespace hanse::commitment {
 
 using ReadRows = std::function<Result<std::vector<std::optional<Bytes>>>(std::span<const Bytes> keys)>;
-using FoundNodes = boost::unordered_flat_map<HashedKey, NodePtr, HashedKey::Hasher>;  // by the key in the node
+struct KeyHash {
+  std::size_t operator()(std::string_view key) const { return seeded_hash(as_bytes(key)); }
+};
+using FoundNodes = boost::unordered_flat_map<std::string_view, NodePtr, KeyHash>;  // by the key in the node
 
 // Returns the nodes that had to be read on the paths from the root to these state keys.
 FoundNodes nodes_on_ways(const Trie& trie, std::span<const BytesView> rows, const ReadRows& read);

@@ -84,7 +84,6 @@ class Commit {
     const Hash* root = fold_.add({}, parent_.root, accounts_, std::bind_front(&Commit::merge, this));
     TRY(fold_.finish());
     diff_->root = *root;
-    diff_->index();
     return diff_;
   }
 

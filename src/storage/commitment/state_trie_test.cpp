@@ -4,40 +4,16 @@
 
 #include <gtest/gtest.h>
 
-#include <thread>
-
 #include "base/hex.hpp"
 #include "storage/commitment/list_trie.hpp"
-#include "storage/commitment/node_cache.hpp"
 #include "storage/commitment/nodes_on_ways.hpp"
 #include "storage/commitment/sized.hpp"
 #include "storage/commitment/test_state.hpp"
+#include "storage/commitment/test_tries.hpp"
 #include "storage/commitment/trie_part.hpp"
 
 namespace hanse::commitment {
 namespace {
-
-// Keeps nodes as rows, so that each is parsed again when it is read.
-struct StoredTries {
-  explicit StoredTries(Suite suite = Suite::standard) : trie{suite} {
-    trie.find = [this, suite](BytesView key, const Hash& hash) {
-      const auto row = rows.find(to_bytes(key));
-      const NodePtr node = row == rows.end() ? nullptr : Node::parse(suite, key, row->second);
-      return node && node->hash == hash ? node : nullptr;
-    };
-  }
-  TrieDiffPtr add(const state::StateDiff& changes) {
-    TrieDiffPtr diff = commit(trie, changes).value();
-    for (const auto& [node, key_hash, was] : diff->nodes) {
-      if (node->is_gone()) rows.erase(to_bytes(node->key()));
-      else rows[to_bytes(node->key())] = to_bytes(node->row());
-    }
-    trie.root = diff->root;
-    return diff;
-  }
-  std::map<Bytes, Bytes> rows;
-  Trie trie;
-};
 
 state::StateDiff all_of(const state::MapState& state) {
   state::StateDiff diff;
@@ -165,96 +141,6 @@ TEST(StateTrie, SaysThatANodeIsMissingInsteadOfGivingARoot) {
   tries.add(random.next_block(400));
   tries.rows.erase(to_bytes(NodeKey({}, {})));
   EXPECT_EQ(commit(tries.trie, random.next_block(5)).error().code, Code::not_found);
-}
-
-TEST(NodeCache, EvictsOnlyWhatIsSavedAndRemembersWhatWasJustReplaced) {
-  RandomState random(3, 500);
-  StoredTries tries;
-  NodeCache cache(16u << 10);
-  const TrieDiffPtr first = tries.add(random.next_block(2'000));
-  cache.add(*first);
-  cache.trim();
-  ASSERT_TRUE(cache.must_save());
-  for (const auto& [node, key_hash, was] : first->nodes) ASSERT_TRUE(cache.find(node->key(), node->hash));
-  EXPECT_EQ(cache.take_unsaved().size(), first->nodes.size());
-  cache.trim();
-  EXPECT_GT(cache.bytes(), 16u << 10);
-  cache.mark_saved(cache.version());
-  cache.trim();
-  EXPECT_LE(cache.bytes(), 16u << 10);
-  cache.add(*tries.add({{to_bytes(state::account_key({})), tars::encode(state::Account{1})}}));
-  cache.trim();
-  EXPECT_TRUE(cache.find(NodeKey({}), first->root));
-  EXPECT_TRUE(cache.find(NodeKey({}), tries.trie.root));
-}
-
-TEST(NodeCache, ReusesTheMemoryOfReplacedNodesThatNobodyHolds) {
-  RandomState random(4, 300);
-  NodeCache cache(1u << 20);
-  Trie trie{.find = [&](BytesView key, const Hash& hash) { return cache.find(key, hash); }, .cache = &cache};
-  std::vector<std::pair<NodePtr, Bytes>> held;
-  std::size_t spare_max = 0;
-  for (int block = 0; block < 300; ++block) {
-    const TrieDiffPtr first = commit(trie, random.next_block(30)).value();
-    const TrieDiffPtr second = commit(trie.after(first), random.next_block(30)).value();
-    ASSERT_EQ(second->root, random.root()) << block;
-    trie.root = second->root;
-    cache.add(*first);
-    cache.add(*second);
-    cache.trim();
-    held.emplace_back(first->nodes.back().node, to_bytes(first->nodes.back().node->row()));
-    SpareNodes spare = cache.take_spare();
-    spare_max = std::max(spare_max, spare.bytes());
-    cache.add_spare(std::move(spare));
-    ASSERT_LE(cache.bytes(), 1u << 20);
-  }
-  EXPECT_GT(spare_max, 0u);
-  for (const auto& [node, row] : held) ASSERT_EQ(to_bytes(node->row()), row);
-}
-
-TEST(NodeCache, ReadersThatAreBehindSeeWholeNodesWhileBlocksAreAdded) {
-  RandomState random(5, 300);
-  NodeCache cache(1u << 20);
-  Trie trie{.find = [&](BytesView key, const Hash& hash) { return cache.find(key, hash); }, .cache = &cache};
-  std::mutex mutex;
-  std::vector<Hash> roots;
-  const std::jthread reader([&](const std::stop_token& stop) {
-    for (std::uint64_t i = 0; !stop.stop_requested(); ++i) {
-      std::unique_lock lock(mutex);
-      if (roots.empty()) continue;
-      const Trie old{.root = roots[roots.size() - 1 - i % std::min<std::size_t>(roots.size(), 20)], .find = trie.find};
-      lock.unlock();
-      const Address address = RandomState::address(i % 300);
-      const auto nodes = account_proof(old, address);
-      ASSERT_TRUE(nodes ? proof::account_in(Suite::standard, old.root, address, *nodes).has_value()
-                        : nodes.error().code == Code::not_found);
-    }
-  });
-  for (int block = 0; block < 1'000; ++block) {
-    const TrieDiffPtr diff = commit(trie, random.next_block(30)).value();
-    cache.add(*diff);
-    cache.trim();
-    const std::lock_guard lock(mutex);
-    roots.push_back(trie.root = diff->root);
-  }
-  EXPECT_TRUE(account_proof({.root = roots.end()[-3], .find = trie.find}, RandomState::address(1)));
-}
-
-TEST(SpareNodes, GivesTheMemoryOfANodeWithAsManyLines) {
-  const NodeKey key({});
-  NodePtr node = Node::make(key, 200);
-  const Node* const address = node.get();
-  SpareNodes spare;
-  spare.add(std::move(node), address->lines());
-  EXPECT_NE(spare.make(key, 300).get(), address);
-  EXPECT_EQ(spare.make(key, 190).get(), address);
-  EXPECT_EQ(spare.bytes(), 0u);
-  for (int i = 0; i < 10; ++i) {
-    spare.add(Node::make(key, 0), 1);
-    spare.add(Node::make(key, 50), 2);
-  }
-  spare.shrink_to(15 * kLineBytes);
-  EXPECT_EQ(spare.bytes(), 15 * kLineBytes);
 }
 
 TEST(ListTrie, HasTheReferencesRootAndProvesEachItem) {

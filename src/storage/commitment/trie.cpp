@@ -6,6 +6,7 @@
 
 #include "base/hex.hpp"
 #include "storage/commitment/hash_plan.hpp"
+#include "storage/commitment/node_cache.hpp"
 
 namespace hanse::commitment {
 
@@ -16,11 +17,15 @@ Trie Trie::after(TrieDiffPtr diff) const {
   return next;
 }
 
+NodePtr Trie::in_memory(BytesView key, const Hash& hash) const {
+  for (const TrieDiffPtr& diff : diffs | std::views::reverse)
+    if (NodePtr found = diff->find(key, hash)) return found;
+  return cache != nullptr ? cache->find(key, hash) : nullptr;
+}
+
 Result<NodePtr> Trie::node(BytesView key, const std::uint8_t* hash) const {
   const Hash wanted = Hash::of({hash, Hash::kSize});
-  const HashedKey hashed(key);
-  for (const TrieDiffPtr& diff : diffs | std::views::reverse)
-    if (NodePtr found = diff->find(hashed, wanted)) return found;
+  if (NodePtr found = in_memory(key, wanted)) return found;
   auto found = find ? find(key, wanted) : NodePtr();
   if (found && !*found) return fail(Code::not_found, "state trie node {} is missing", to_hex(key));
   return found;

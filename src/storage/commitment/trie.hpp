@@ -19,12 +19,13 @@ using FindNode = std::function<Result<NodePtr>(BytesView key, const Hash& hash)>
 struct Trie {
   Suite suite = Suite::standard;
   Hash root = proof::empty_root(suite);
-  FindNode find;                     // If unset, all nodes are in `diffs`.
-  std::vector<TrieDiffPtr> diffs;    // These take precedence over `find`.
-  const NodeCache* cache = nullptr;  // The cache behind `find`, if any. It receives prefetch hints.
+  FindNode find;                     // Reads the nodes that are in neither of the next two. It may be unset.
+  std::vector<TrieDiffPtr> diffs;    // oldest first
+  const NodeCache* cache = nullptr;  // Other threads may add to it meanwhile.
   Threads threads = {};              // An update of this trie runs on these.
 
   Trie after(TrieDiffPtr diff) const;
+  NodePtr in_memory(BytesView key, const Hash& hash) const;  // Returns null if `find` would be needed.
   // Loads a node. Fails with not_found if it has since been replaced, or with an error of `find`.
   Result<NodePtr> node(BytesView key, const std::uint8_t* hash) const;
 };

@@ -255,7 +255,6 @@ std::unexpected<Error> LedgerView::not_kept(BlockNumber number) const {
 std::optional<commitment::Trie> LedgerView::tries() const {
   if (!kept_.trie_root) return std::nullopt;
   const auto find = [this](BytesView key, const Hash& hash) -> Result<commitment::NodePtr> {
-    if (auto node = kept_.nodes->find(key, hash)) return node;
     auto node = stored_nodes(config_->suite, *store_)(key, hash);
     return node && !*node ? stored_nodes(config_->suite, *snapshot_)(key, hash) : node;
   };
@@ -264,9 +263,9 @@ std::optional<commitment::Trie> LedgerView::tries() const {
 
 std::optional<commitment::Trie> LedgerView::pinned_tries() const {
   if (!kept_.trie_root) return std::nullopt;
-  const auto unsaved = kept_.nodes->unsaved_at(kept_.nodes_version);
+  auto unsaved = kept_.nodes->unsaved_at(kept_.nodes_version);
   if (!unsaved) return std::nullopt;
-  return commitment::Trie{config_->suite, *kept_.trie_root, stored_nodes(config_->suite, *snapshot_), {unsaved}};
+  return commitment::Trie{config_->suite, *kept_.trie_root, stored_nodes(config_->suite, *snapshot_), std::move(*unsaved)};
 }
 
 Result<void> LedgerView::keeps_state_of(BlockNumber number) const {
@@ -283,11 +282,11 @@ Result<void> LedgerView::keeps_state_of(BlockNumber number) const {
               number, oldest);
 }
 
-// The trie cache is the larger one, but a lookup costs a hash. An account is read on admission and again on execution,
-// so it is copied to the faster cache. A slot is copied in one block of eight, which favours those that are read often.
+// The trie cache is the larger one, but a single lookup costs a hash and several cache misses. Accounts are therefore
+// copied to the faster cache. A slot is copied in one block of eight, which favours those that are read often.
 std::optional<LatestRows::Value> LedgerView::cached(BytesView state_key) const {
   if (auto known = latest_->find(state_key, version_); known || !kept_.trie_root) return known;
-  auto known = commitment::read_cached(config_->suite, *kept_.nodes, kept_.nodes_version, state_key);
+  auto known = std::move(commitment::read_cached(config_->suite, *kept_.nodes, kept_.nodes_version, {&state_key, 1})[0]);
   if (known && (state::account_in(state_key) || (state_key.back() + version_) % 8 == 0))
     latest_->remember(state_key, *known, version_);
   return known;
@@ -307,9 +306,20 @@ Result<kv::Values> LedgerView::get_all(std::span<const Bytes> state_keys) const 
   kv::Values values(state_keys.size());
   std::vector<std::size_t> places;                // of those that the store is asked for
   std::vector<Bytes> unknown;
+  constexpr std::size_t kTogetherMin = 8;  // Fewer keys gain little from SIMD.
+  const bool reads_together = kept_.trie_root && state_keys.size() >= kTogetherMin;
+  auto in_tries = reads_together ? commitment::read_cached(config_->suite, *kept_.nodes, kept_.nodes_version,
+                                                           std::ranges::to<std::vector<BytesView>>(state_keys))
+                                 : std::vector<commitment::CachedValue>();
   for (std::size_t i = 0; i < state_keys.size(); ++i) {
-    if (auto known = cached(state_keys[i])) values[i] = std::move(*known);
-    else places.push_back(i), unknown.push_back(state_keys[i]);
+    auto known = reads_together ? std::move(in_tries[i]) : cached(state_keys[i]);
+    if (!known && reads_together) known = latest_->find(state_keys[i], version_);
+    if (known) {
+      values[i] = std::move(*known);
+      continue;
+    }
+    places.push_back(i);
+    unknown.push_back(state_keys[i]);
   }
   if (unknown.empty()) return values;
   auto read = TRY(snapshot_->get_all(unknown));

@@ -39,12 +39,8 @@ void SnapshotWriter::add_refused(BytesView keys) {
 Result<void> SnapshotWriter::add_state(const state::StateDiff& rows) {
   if (rows.empty()) return {};
   const Suite suite = genesis_.config.suite;
-  const auto find = [cache = tries_.cache(), stored = stored_nodes(suite, *store_)](BytesView key, const Hash& hash) {
-    auto node = cache->find(key, hash);
-    return node ? std::move(node) : stored(key, hash);
-  };
   const Hash root = tries_.root().value_or(proof::empty_root(suite));
-  const auto diff = TRY(commitment::commit({suite, root, find, {}, tries_.cache().get()}, rows));
+  const auto diff = TRY(commitment::commit({suite, root, stored_nodes(suite, *store_), {}, tries_.cache().get()}, rows));
   ledger::add_state(batch_, rows);
   tries_.add_to_first(batch_, number_, *diff);
   return flush();

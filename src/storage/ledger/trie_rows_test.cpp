@@ -47,6 +47,12 @@ struct TrieLedger {
     block.tries = commit_after(*ledger->view(), {}, block.diff).value();
     block.append_to(*ledger);
   }
+  // Executes a block that is never decided. It stays alive, as it does until its view has ended.
+  void execute_discarded(std::uint64_t change_count) {
+    const state::MapState decided = random.state;
+    discarded = commit_after(*ledger->view(), {}, random.next_block(change_count)).value();
+    random.state = decided;
+  }
   Bytes row(BytesView key) const { return ledger->written()->get(key).value().value_or(Bytes()); }
   SavedTries saved() const { return tars::decode<SavedTries>(row(key_of(Tag::saved_tries))).value(); }
   bool has_partial_format() const { return row(Bytes{kv::kFormatTag}) == Bytes{0, 0, 0, 7}; }
@@ -59,11 +65,14 @@ struct TrieLedger {
   }
   void expect_flat_state(const LedgerView& view) const {
     for (const Bytes& key : keys) ASSERT_EQ(view.get(key).value(), view.snapshot().get(key).value());
+    const std::vector<Bytes> all(keys.begin(), keys.end());
+    ASSERT_EQ(view.get_all(all).value(), view.snapshot().get_all(all).value());
   }
 
   RandomState random;
   std::size_t cache_bytes;
   std::unique_ptr<Ledger> ledger;
+  commitment::TrieDiffPtr discarded;
   std::set<Bytes> keys;  // All accounts and slots that any block has changed.
 };
 
@@ -74,6 +83,7 @@ TEST(TrieCheckpoint, SurvivesACrashAtAnyStepAndRepeatedCrashes) {
     TrieLedger chain(seed, 4 + 3 * seed, (8 + seed) << 10);
     Prng prng(seed);
     for (int block = 0; block < 80; ++block) {
+      if (seed % 2 != 0) chain.execute_discarded(20);
       chain.append(block % 10 == 0 ? 60 : prng.below(3));
       ASSERT_EQ(chain.has_partial_format(), chain.saved().partial.has_value());
       if (!chain.saved().partial || prng.chance(2, 3)) continue;
@@ -174,11 +184,12 @@ TEST(CachedState, AnswersReadsAfterAPreload) {
   chain.reopen();
   const auto view = chain.ledger->view();
   commitment::NodeCache cache(8u << 20);
-  EXPECT_FALSE(read_cached(Suite::standard, cache, 0, *chain.keys.begin()));
+  const auto read = [&](BytesView key) { return read_cached(Suite::standard, cache, 0, {&key, 1}).at(0); };
+  EXPECT_FALSE(read(*chain.keys.begin()));
   preload(view->pinned_tries().value(), std::bind_front(&kv::Snapshot::get_all, &view->snapshot()), cache, {});
   std::size_t unanswered_count = 0;
   for (const Bytes& key : chain.keys) {
-    const auto cached = read_cached(Suite::standard, cache, 0, key);
+    const auto cached = read(key);
     if (cached) EXPECT_EQ(*cached, chain.random.state.get(key).value());
     else ++unanswered_count;
   }
