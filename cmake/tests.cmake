@@ -187,7 +187,7 @@ hanse_scenario(all keys)
 hanse_scenario(all kit/typescript --stages compile,library,typescript)
 hanse_scenario(all builtin-interfaces)
 foreach(stages facts,replay administrator,abuse,rights faults,roles operator,renewal,stored
-        collections,discovery,snapshots,retention,leaders,outage tls,limits,forks,activation,differential)
+        collections,expiry,discovery,snapshots,retention,leaders,outage tls,limits,forks,activation,differential)
   string(REGEX MATCH "[^,]+" first ${stages})
   hanse_scenario(all fabric/${first} --stages ${stages} --kills 2 --rounds 1 --ready-ms 60000 ${device} ${light_load})
 endforeach()

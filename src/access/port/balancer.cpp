@@ -127,6 +127,7 @@ void Balancer::dispatch(CallPtr call) {
   lock.unlock();
   EncodedCall encoded = call->encoded;
   encoded.head.group = target->group;
+  const RequesterScope scope(call->requester);
   channel->call(std::move(encoded.head), std::move(encoded.body), encoded.timeout_ms,
                 [this, call = std::move(call), node = target->node](Result<EncodedReply> result) mutable {
                   on_answer(std::move(call), node, std::move(result));
@@ -163,6 +164,7 @@ void Balancer::finish(Call& call, std::string_view node, Result<EncodedReply> re
   if (!result && is_site_failure(result.error().code) && head.port == PortId::node)
     result.error().text += fmt::format(" (call {})", head.id.text);
   const CallScope scope(&head.id);
+  const RequesterScope requester_scope(call.requester);
   call.reply(std::move(result));
 }
 

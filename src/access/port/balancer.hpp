@@ -81,6 +81,7 @@ class Balancer {
     std::bitset<kNodesMax> lost_at;  // the nodes that had it and gave no answer
     BlockNumber not_before = 0;
     std::optional<TimeMs> behind_since_ms;
+    RequesterPtr requester = without_node == WithoutNode::fail ? RequesterScope::current() : nullptr;
   };
   using CallPtr = std::unique_ptr<Call>;
   struct Target {

@@ -33,6 +33,10 @@ void Channel::call(Head head, SharedBytes body, TimeMs timeout_ms, RawReply repl
   std::unique_lock lock(mutex_);
   head.kind = FrameKind::call;
   head.sequence = ++last_sequence_;
+  if (const RequesterPtr& requester = RequesterScope::current(); requester && write_) {
+    head.requester = own_requesters_.try_emplace(requester, head.sequence).first->second;
+    head.client = requester->client();
+  }
   const bool has_room = pending_.size() < kCallsMax && pending_bytes_ + bytes <= kCallBytesMax;
   if (write_ && has_room && write_(tars::encode(head), std::move(body), delivery)) {
     pending_.emplace(head.sequence, Pending{now_ms_ + timeout_ms, bytes, std::move(reply)});
@@ -69,8 +73,32 @@ Result<void> Channel::receive(BytesView encoded_head, Bytes body, const Serve& s
       if (RawReply reply = take(head.sequence)) reply(std::unexpected(Error(std::move(error))));
       break;
     }
+    case FrameKind::requester_left: {
+      const std::lock_guard lock(mutex_);
+      if (const auto left = served_requesters_.extract(head.requester)) left.mapped()->leave();
+      break;
+    }
   }
   return {};  // Frame kinds from newer versions are ignored.
+}
+
+RequesterPtr Channel::served_requester(const Head& head) {
+  constexpr std::size_t kClientBytesMax = 64;
+  if (head.requester == 0) return nullptr;
+  const std::lock_guard lock(mutex_);
+  if (served_requesters_.size() >= kCallsMax && !served_requesters_.contains(head.requester)) return nullptr;
+  RequesterPtr& requester = served_requesters_[head.requester];
+  if (!requester) requester = std::make_shared<Requester>(head.client.substr(0, kClientBytesMax));
+  return requester;
+}
+
+void Channel::report_requesters_that_left() {
+  std::erase_if(own_requesters_, [this](const auto& one) {
+    if (!one.first->has_left()) return false;
+    const Head head{.kind = FrameKind::requester_left, .requester = one.second};
+    if (write_) write_(tars::encode(head), std::make_shared<const Bytes>(), {.is_ordered = true});  // after its calls
+    return true;
+  });
 }
 
 RawReply Channel::take(std::uint64_t sequence) {
@@ -85,6 +113,7 @@ void Channel::serve_call(const Head& head, BytesView body, const Serve& serve) {
   if (served_ >= kCallsMax || served_bytes_ + body.size() > kCallBytesMax) return answer(head.sequence, link_is_busy());
   ++served_;
   served_bytes_ += body.size();
+  const RequesterScope scope(served_requester(head));
   serve(head, body,
         [self = shared_from_this(), sequence = head.sequence, bytes = body.size()](Result<EncodedReply> result) {
           --self->served_;
@@ -110,6 +139,7 @@ void Channel::advance(TimeMs passed_ms) {
   {
     const std::lock_guard lock(mutex_);
     now_ms_ += passed_ms;
+    report_requesters_that_left();
     if (now_ms_ < next_deadline_ms_) return;
     next_deadline_ms_ = std::numeric_limits<TimeMs>::max();
     for (const auto& [sequence, call] : pending_) {
@@ -126,6 +156,7 @@ void Channel::close(const std::string& why) {
   if (!write_) return;
   write_ = nullptr;
   closed_because_ = why;
+  for (const auto& [id, requester] : std::exchange(served_requesters_, {})) requester->leave();
   auto ended = std::exchange(pending_, {});
   lock.unlock();
   for (auto& [sequence, call] : ended) call.reply(fail(Code::unreachable, "{}", why));

@@ -5,7 +5,8 @@
 // does.
 //
 // A call completes exactly once: with its reply, at its deadline or when the channel closes. Late replies are dropped,
-// and nothing is retried. The channel is thread-safe and never invokes a reply under its lock.
+// and nothing is retried. A call carries the requester of its thread, and the other side is told when that leaves.
+// The channel is thread-safe and never invokes a reply under its lock.
 #pragma once
 
 #include <atomic>
@@ -38,7 +39,7 @@ enum class PortId : std::uint8_t {
   from_executor,
   replication,
 };
-enum class FrameKind : std::uint8_t { notice, call, reply, error };
+enum class FrameKind : std::uint8_t { notice, call, reply, error, requester_left };
 
 // How a frame is queued for a slow reader. Ordered frames are sent after all others, in order.
 struct Delivery {
@@ -54,9 +55,13 @@ struct Head {
   std::uint16_t group = 0;    // The index in the node's hello.
   BlockNumber number = 0;     // of a reply: the group's latest block
   CallId id;
+  std::uint64_t requester = 0;  // Identifies the connection that waits for a call, within this channel. 0 is none.
+  std::string client = {};      // Requester::client()
   static void fields(auto& self, auto&& field) {
     field(1, self.kind), field(2, self.sequence), field(3, self.port), field(4, self.request);
     field(5, self.group), field(6, self.number), field(7, self.id);
+    field(8, self.requester);
+    field(9, self.client);
   }
 };
 
@@ -91,6 +96,8 @@ class Channel : public std::enable_shared_from_this<Channel> {
     RawReply reply;
   };
   bool write(const Head& head, SharedBytes body, Delivery delivery);
+  RequesterPtr served_requester(const Head& head);
+  void report_requesters_that_left();  // Requires `mutex_`.
   RawReply take(std::uint64_t sequence);
   void serve_call(const Head& head, BytesView body, const Serve& serve);
   void answer(std::uint64_t sequence, Result<EncodedReply> result);
@@ -103,6 +110,9 @@ class Channel : public std::enable_shared_from_this<Channel> {
   std::uint64_t last_sequence_ = 0;
   std::unordered_map<std::uint64_t, Pending> pending_;
   std::size_t pending_bytes_ = 0;
+  // Both keep a requester until it has left, so they are bounded by the connections of the calling side.
+  std::unordered_map<RequesterPtr, std::uint64_t> own_requesters_;
+  std::unordered_map<std::uint64_t, RequesterPtr> served_requesters_;
 };
 
 }  // namespace hanse::port

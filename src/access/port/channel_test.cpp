@@ -38,6 +38,27 @@ TEST(OneReply, AnswersByItselfWhenItIsDroppedOrReplacedAndNotWhenItIsMoved) {
   EXPECT_TRUE(second.is_one(Code::unreachable));
 }
 
+TEST_F(Calls, TellTheNodeWhoWaitsAndWhenTheyLeave) {
+  std::vector<RequesterPtr> served;
+  link.node.serve = [&](const Head&, BytesView, RawReply) { served.push_back(RequesterScope::current()); };
+  const auto first = std::make_shared<Requester>("10.0.0.1"), second = std::make_shared<Requester>("10.0.0.1");
+  for (const RequesterPtr& requester : {first, first, second, RequesterPtr()}) {
+    const RequesterScope scope(requester);
+    call(answers.reply());
+  }
+  first->leave();
+  link.service.channel->advance(1);
+  link.pass_all();
+  ASSERT_EQ(served.size(), 4U);
+  EXPECT_EQ(served[0], served[1]);
+  EXPECT_EQ(served[0]->client(), "10.0.0.1");
+  EXPECT_TRUE(served[0]->has_left());
+  EXPECT_FALSE(served[2]->has_left());
+  EXPECT_FALSE(served[3]);
+  link.node.channel->close("the service is gone");
+  EXPECT_TRUE(served[2]->has_left());
+}
+
 TEST_F(Calls, EndAtTheirDeadlineAndALateReplyIsDropped) {
   call(answers.reply());
   link.pass_all();

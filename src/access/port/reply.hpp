@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
 // A callback that is invoked exactly once. If it is destroyed uncalled, as in the queues of a stopping node, it replies
-// with `unreachable`. So never destroy it under a lock that its receiver may take.
+// with `unreachable`, or with `timeout` if the thread's requester has left. So never destroy it under a lock that its
+// receiver may take.
 #pragma once
 
 #include <concepts>
@@ -9,9 +10,15 @@
 #include <utility>
 
 #include "base/check.hpp"
+#include "base/requester.hpp"
 #include "base/result.hpp"
 
 namespace hanse::port {
+
+inline Error abandoned_error() {
+  if (!RequesterScope::has_left()) return {Code::unreachable, "the node is stopping"};
+  return {Code::timeout, "the query was dropped, because it waited too long or its client closed the connection"};
+}
 
 template <class Value>
 class OneReply {
@@ -37,9 +44,7 @@ class OneReply {
   }
 
  private:
-  [[gnu::cold, gnu::noinline]] void abandon() {
-    (*this)(std::unexpected(Error{Code::unreachable, "the node is stopping"}));
-  }
+  [[gnu::cold, gnu::noinline]] void abandon() { (*this)(std::unexpected(abandoned_error())); }
 
   std::move_only_function<void(Result<Value>)> receiver_;
 };

@@ -13,6 +13,7 @@
 #include "access/rpc/jsonrpc.hpp"
 #include "access/rpc/method.hpp"
 #include "base/metrics.hpp"
+#include "base/requester.hpp"
 
 namespace hanse::rpc {
 
@@ -64,6 +65,8 @@ class MethodTable {
         return reply(refuse(kBusy, "limit exceeded: too many calls and queries in progress on this node; retry later"));
       }
     }
+    // Other methods may start work that outlives the request, such as a subscription's feed.
+    const RequesterScope scope(row.method.runs_long ? RequesterScope::current() : nullptr);
     const auto start = std::chrono::steady_clock::now();
     row.handle(context, params,
                [ok = row.ok, error = row.error, &seconds = seconds_, start, place = std::move(place),

@@ -5,6 +5,7 @@
 #include <filesystem>
 
 #include "base/hex.hpp"
+#include "fabric/config/ordering_options.hpp"
 #include "fabric/config/update_admission.hpp"
 #include "fabric/consenter/consenter.hpp"
 #include "fabric/lifecycle/collections_file.hpp"
@@ -205,6 +206,7 @@ Result<std::vector<std::string>> join_nodes(const LocalNetwork& network, const s
 
 Result<CreatedChannel> create_channel(const LocalNetwork& network, const std::string& folder, const ChannelPlan& plan,
                                       bool joins) {
+  TRY(check_batch_timeout(plan.batch_timeout));
   const node::NewFilesOwner owner(folder);
   const std::string staged = fmt::format("{}/{}{}", folder, plan.id, kUnfinishedBlock);
   std::error_code error;
@@ -216,6 +218,10 @@ Result<CreatedChannel> create_channel(const LocalNetwork& network, const std::st
   if ((*config)->consensus != plan.consensus || (*config)->batch.max_message_count != plan.batch.max_message_count)
     return fail(Code::in_use, "creation of {} was interrupted; resume it with --consensus {} --block-size {}", plan.id,
                 name_of((*config)->consensus), (*config)->batch.max_message_count);
+  const std::string& timeout = (*config)->tree.channel_group.groups.at(kOrderer).values.at("BatchTimeout").value;
+  if (timeout != encode(TextValue{plan.batch_timeout}))
+    return fail(Code::in_use, "creation of {} was interrupted; resume it with --batch-timeout {}", plan.id,
+                decode<TextValue>(timeout).value_or(TextValue()).text);
   const auto outcomes = joins ? join_nodes(network, *bytes) : std::vector<std::string>();
   if (!outcomes) return fail(outcomes.error(), "{}; fix the cause and run the command again", outcomes.error().text);
   TRY(rename_path(staged, fmt::format("{}/{}.block", folder, plan.id)));

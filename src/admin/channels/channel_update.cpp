@@ -12,6 +12,7 @@
 #include "base/check.hpp"
 #include "crypto/x509/x509_text.hpp"
 #include "fabric/config/config_update.hpp"
+#include "fabric/config/ordering_options.hpp"
 #include "fabric/config/update_admission.hpp"
 #include "fabric/msp/msp_folder.hpp"
 #include "fabric/orderer/quorum_check.hpp"
@@ -270,6 +271,10 @@ Result<ConfigUpdateEnvelope> update_of(const ChannelConfig& config, const Update
   if (BatchSize batch = config.batch; options.block_size) {
     batch.max_message_count = *options.block_size;
     set_value(root.groups.at(kOrderer), "BatchSize", encode(batch));
+  }
+  if (!options.batch_timeout.empty()) {
+    TRY(check_batch_timeout(options.batch_timeout));
+    set_value(root.groups.at(kOrderer), "BatchTimeout", encode(TextValue{options.batch_timeout}));
   }
   const auto next = TRY(ChannelConfig::from(config.id, {0, root}));
   TRY(check_update_admission(config, *next, wall_ms()));

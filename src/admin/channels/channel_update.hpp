@@ -16,6 +16,7 @@ struct UpdateOptions {
   Assignments added, anchors, revocations, signers;
   std::vector<std::string> removed;
   std::optional<std::uint32_t> block_size;
+  std::string batch_timeout;  // Empty keeps the current one.
   bool enables_fabric_peers = false;
   Risks accepted = {};
 };

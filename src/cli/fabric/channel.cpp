@@ -14,6 +14,9 @@
 namespace hanse::fabric {
 namespace {
 
+constexpr const char* kBatchTimeoutHelp =
+    "how long a partial block waits, such as 2s or 500ms; applies only if the channel may have private data that "
+    "expires";
 constexpr const char* kFabricPeersHelp =
     "create only blocks that Hyperledger Fabric's own peers accept; implies --validation fabric";
 
@@ -108,6 +111,7 @@ void add_channel_new(cli::Commands& commands, cli::Command& channel) {
   app.add_option("--block-size", options->channel.batch.max_message_count, "maximum number of transactions per block")
       ->check(cli::Range(1, 100'000))
       ->capture_default_str();
+  app.add_option("--batch-timeout", options->channel.batch_timeout, kBatchTimeoutHelp)->capture_default_str();
   app.add_option("--fabric-port", options->network.first_port,
                  "node0's orderer port; the peer, chaincode and osnadmin use the next three ports; each subsequent "
                  "node's ports are 2000 higher")
@@ -166,6 +170,7 @@ void add_channel_update(cli::Commands& commands, cli::Command& channel) {
   app.add_option("--block-size", options->block_size, "maximum number of transactions per block")
       ->check(cli::Range(1, 100'000))
       ->excludes(from);
+  app.add_option("--batch-timeout", options->batch_timeout, kBatchTimeoutHelp)->excludes(from);
   app.add_option("--validation", options->validation, "validate later blocks exactly as Fabric does")
       ->one_of_ignoring_case({"fabric"})
       ->excludes(from);

@@ -13,6 +13,7 @@
 #include "computing/executor/prefetch.hpp"
 #include "computing/executor/run_parts.hpp"
 #include "computing/executor/run_transaction.hpp"
+#include "computing/executor/slot_prefetch.hpp"
 #include "computing/precompiled/precompiled.hpp"
 
 namespace hanse::executor {
@@ -22,7 +23,8 @@ namespace {
 // This function defines the result of a block. It sets only the receipts and the diff.
 Result<PartResult> run_serially(const BlockContext& context, std::span<const Transaction* const> transactions,
                                 const state::StateReader& parent) {
-  Workspace workspace(context, parent);
+  SlotPrefetch slots(context.config->suite, parent, transactions);
+  Workspace workspace(context, slots);
   begin_block(context, workspace.journal);
   read_ahead(workspace.journal, transactions);
   PartResult block;
@@ -37,6 +39,7 @@ Result<PartResult> run_serially(const BlockContext& context, std::span<const Tra
     const bool fits = budget.admits(block.receipts.size(), *receipt);
     workspace.journal.end_transaction(fits);
     if (!fits) break;
+    slots.after_transaction(block.receipts.size());
     block.receipts.push_back(std::move(*receipt));
   }
   block.diff = TRY(workspace.journal.diff());

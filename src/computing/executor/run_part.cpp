@@ -9,6 +9,7 @@
 #include "computing/executor/parallel_proofs.hpp"
 #include "computing/executor/prefetch.hpp"
 #include "computing/executor/run_transaction.hpp"
+#include "computing/executor/slot_prefetch.hpp"
 
 namespace hanse::executor {
 
@@ -25,12 +26,13 @@ void read_ahead(state::Journal& journal, std::span<const Transaction* const> tra
 Result<PartResult> run_part(const BlockContext& context, std::span<const Transaction* const> transactions,
                             const state::StateReader& parent, const Part& part, SharedBudget* shared,
                             const std::atomic<bool>* superseded) {
-  Workspace workspace(context, parent);
-  state::Journal& journal = workspace.journal;
-  if (part.begins_block) begin_block(context, journal);
   std::vector<const Transaction*> own;
   own.reserve(part.indices.size());
   for (const std::uint32_t index : part.indices) own.push_back(transactions[index]);
+  SlotPrefetch slots(context.config->suite, parent, own);
+  Workspace workspace(context, slots);
+  state::Journal& journal = workspace.journal;
+  if (part.begins_block) begin_block(context, journal);
   read_ahead(journal, own);
 
   PartResult result{.indices = part.indices};
@@ -46,6 +48,7 @@ Result<PartResult> run_part(const BlockContext& context, std::span<const Transac
     const bool is_dropped = part.is_whole ? !fits : part.drops_last && index == part.indices.back();
     journal.end_transaction(!is_dropped);
     if (is_dropped) break;
+    slots.after_transaction(result.receipts.size());
     if (shared != nullptr) shared->charge(receipt);
     result.receipts.push_back(std::move(receipt));
     if (!fits) break;  // its receipt stays, to show where the block ends

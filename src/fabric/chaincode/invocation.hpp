@@ -2,6 +2,7 @@
 // Copyright the Hanse authors
 // One call of a chaincode within a transaction, and the ledger requests that the chaincode makes during the call.
 #pragma once
+#include "base/requester.hpp"
 #include "fabric/ledger/run_query.hpp"
 #include "fabric/lifecycle/definitions.hpp"
 #include "fabric/wire/envelopes.hpp"
@@ -19,6 +20,7 @@ struct Invocation {
   bool is_nested = false;
   const std::vector<Index>* indexes = nullptr;  // Points into the installed package, if any. Read it only on the loop.
   bool reads_as_couchdb = false;                // The chaincode gets what a Fabric peer would read from CouchDB.
+  RequesterPtr requester = {};                  // Its queries stop once this has left.
 
   const std::string& tx_id() const { return proposal->channel.tx_id; }
 };

@@ -77,7 +77,8 @@ std::move_only_function<void(Result<std::string>)> Session::reply_later(const Ke
   };
 }
 
-// A rich query may scan the whole state, so it runs off the loop.
+// A rich query may scan the whole state, so it runs off the loop. Each creator gets turns for each chaincode. The job
+// must not be dropped, because the chaincode waits for its response.
 void Session::query(const Key& key, const RunningPtr& running, std::string_view payload) {
   auto reply = reply_later(key, running, ShimType::get_query_result);
   const auto request = decode<QueryRequest>(payload);
@@ -87,18 +88,24 @@ void Session::query(const Key& key, const RunningPtr& running, std::string_view 
     reply(pass(arguments));
     return;
   }
-  context_.queries.post([&context = context_, running = running, view = running->invocation.simulation->view(),
-                         page = *page, arguments = std::move(*arguments), reply = std::move(reply)]() mutable {
-    const auto is_late = [&] {
-      return context.stop.stop_requested() || context.runtime.steady_ms() > running->deadline_ms;
-    };
-    auto found = run_query(*view, arguments, is_late);
-    context.loop.post([running = std::move(running), scope = arguments.scope, page, found = std::move(found),
-                       reply = std::move(reply)]() mutable {
-      if (found) reply(running->requests.finish_rich_query(scope, page, std::move(*found)));
-      else reply(pass(found));
-    });
-  });
+  const Invocation& call = running->invocation;
+  context_.queries.post_in_turn(call.chaincode + "/" + call.proposal->signer.creator,
+                                [&context = context_, running = running, view = running->invocation.simulation->view(),
+                                 page = *page, arguments = std::move(*arguments), reply = std::move(reply)]() mutable {
+                                  const auto is_late = [&] {
+                                    const RequesterPtr& requester = running->invocation.requester;
+                                    return context.stop.stop_requested() ||
+                                           context.runtime.steady_ms() > running->deadline_ms ||
+                                           (requester && requester->has_left());
+                                  };
+                                  auto found = run_query(*view, arguments, is_late);
+                                  context.loop.post([running = std::move(running), scope = arguments.scope, page,
+                                                     found = std::move(found), reply = std::move(reply)]() mutable {
+                                    if (found)
+                                      reply(running->requests.finish_rich_query(scope, page, std::move(*found)));
+                                    else reply(pass(found));
+                                  });
+                                });
 }
 
 void Session::call_other(const Key& key, const RunningPtr& running, std::string_view payload) {

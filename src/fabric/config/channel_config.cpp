@@ -6,6 +6,7 @@
 #include <set>
 
 #include "base/display/printable.hpp"
+#include "fabric/config/ordering_options.hpp"
 #include "fabric/wire/envelopes.hpp"
 
 namespace hanse::fabric {
@@ -178,7 +179,6 @@ Result<void> check_shape(const ConfigGroup& root) {
       TRY(check_keys(group, {"MSP", parent == &orderer ? "Endpoints" : "AnchorPeers"}));
   if (const std::string hash = value_in<TextValue>(root, "HashingAlgorithm")->text; hash != "SHA256")
     return fail(Code::bad_config, "Unknown hashing algorithm type: {:.100}", printable(hash));
-  // Hanse ignores BatchTimeout, but Fabric's tools read it.
   const std::string timeout = value_in<TextValue>(orderer, "BatchTimeout")->text;
   if (timeout.find_first_not_of("0123456789.nuµmsh") != timeout.npos ||
       timeout.find_first_of("123456789") == timeout.npos ||
@@ -201,6 +201,8 @@ Result<void> read_ordering(const ConfigGroup& orderer, ChannelConfig& config) {
   if (batch.max_message_count > kMessageCountMax) mark_unorderable(config, bad_batch);
   const auto type = TRY(value_in<ConsensusType>(orderer, "ConsensusType"));
   config.batch = batch;
+  const auto timeout = value_in<TextValue>(orderer, "BatchTimeout").value_or(TextValue());
+  config.batch_timeout_ms = batch_timeout_ms(timeout.text, type);
   config.consensus = type.type == "BFT" ? ConsensusKind::pbft : ConsensusKind::raft;
   config.is_in_maintenance = type.state != 0;
   read_consenters(orderer, type, config);

@@ -68,6 +68,7 @@ struct ChannelConfig {
   bool is_in_maintenance = false;
   std::vector<ConsenterEntry> consenters;
   BatchSize batch;
+  std::int64_t batch_timeout_ms = 0;  // rounded up
   Origin origin = Origin::hanse;
   ValidationRules rules = ValidationRules::legacy;  // They apply to the blocks that follow this configuration.
   Result<void> orderable;                           // An error if Hanse's orderers cannot run this configuration.

@@ -54,7 +54,7 @@ ConfigGroup orderer_group(const ChannelPlan& plan) {
   set_value(organisation, "Endpoints", encode(endpoints));
   group.groups["OrdererOrg"] = std::move(organisation);
   set_value(group, "BatchSize", encode(plan.batch));
-  set_value(group, "BatchTimeout", encode(TextValue{"2s"}));  // Fabric's tools expect one
+  set_value(group, "BatchTimeout", encode(TextValue{plan.batch_timeout}));
   set_value(group, "ChannelRestrictions", "");
   set_policy(group, "BlockValidation", implicit(kAny, "Writers"));
   set_consenters(group, plan.consensus, plan.consenters);

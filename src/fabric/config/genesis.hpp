@@ -23,6 +23,7 @@ struct ChannelPlan {
   std::int64_t time_ms = 0;
   ValidationRules rules = ValidationRules::fabric;
   bool has_fabric_peers = false;
+  std::string batch_timeout = "2s";
 };
 
 Block genesis_block(const ChannelPlan& plan);

@@ -117,6 +117,21 @@ std::int64_t parse_go_duration(std::string_view text) {
   return total < kNanosecondsMax ? static_cast<std::int64_t>(total) : 0;
 }
 
+// Fabric's BFT orderers wait for another option instead, which is usually the shorter one.
+std::int64_t batch_timeout_ms(std::string_view batch_timeout, const ConsensusType& type) {
+  constexpr std::int64_t kNsPerMs = 1'000'000;
+  std::int64_t timeout_ns = parse_go_duration(batch_timeout);
+  if (timeout_ns == 0) timeout_ns = 2'000 * kNsPerMs;  // Earlier releases accepted some malformed durations.
+  if (const auto bft = decode<SmartBftOptions>(type.metadata); bft && type.type == "BFT")
+    timeout_ns = std::max(timeout_ns, parse_go_duration(bft->request_batch_max_interval));
+  return (timeout_ns + kNsPerMs - 1) / kNsPerMs;
+}
+
+Result<void> check_batch_timeout(std::string_view text) {
+  if (parse_go_duration(text) > 0) return {};
+  return fail(Code::bad_request, "the batch timeout must be a positive duration, such as 2s or 500ms");
+}
+
 Result<void> check_ordering_options(const ConsensusType& type, const BatchSize& batch) {
   if (type.type == "BFT")
     return check_smartbft_options(decode<SmartBftOptions>(type.metadata).value_or(SmartBftOptions()), batch);

@@ -21,6 +21,10 @@ Result<bool> OrderedBlocks::is_own_block(std::uint64_t number, const std::string
 
 // Keeps configurations, and the proposals that cannot be rebuilt from their Fabric block.
 Result<void> OrderedBlocks::prepare_discard(BlockNumber number) {
+  while (!expiry_.has_found && !is_search_blocked_ && std::cmp_less_equal(expiry_.next_block, number))
+    if (const auto searched = continue_expiry_search(static_cast<std::uint64_t>(number) + 1);
+        !searched && !is_search_blocked_)
+      return searched;
   const auto own = TRY(find_row<OrderedBlock>(store_, numbered(kOrderedTag, number)));
   if (!own || (own->seal.last_config != own->seal.number && own->left_out.empty() && !own->proposal.payload.empty()))
     return {};
@@ -64,6 +68,7 @@ Result<void> OrderedBlocks::serve_from(BlockNumber number) {
   batch.put(Bytes{kFirstBlockTag}, tars::encode(FirstBlock{number}));
   TRY(write(batch));
   first_block_ = number;
+  is_search_blocked_ = false;
   return {};
 }
 

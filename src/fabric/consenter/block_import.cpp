@@ -101,6 +101,7 @@ Result<void> BlockImport::discard() {
   if (is_finished_) TRY(retire_consenter(batch));
   for (std::uint64_t number = 0; number < height(); ++number) batch.erase(block_key(number));
   batch.erase(Bytes{kImportTag});
+  batch.erase(Bytes{kExpirySearchTag});
   TRY(store_->write(batch, true));
   *this = BlockImport(*store_, channel_id_);
   return {};

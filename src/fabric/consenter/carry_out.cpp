@@ -178,6 +178,7 @@ void Consenter::write_block(group::Append& effect, Ticket) {
   head_ = cut.seal;
   head_proposal_ = of.proposal;
   if (cut.next_config) config_ = cut.next_config;
+  update_batch_timeout();
   std::erase_if(cuts_, [this](const auto& one) { return one.second.seal.number <= head_.number; });
   std::erase_if(seals_, [this](const auto& one) { return one.second.number < head_.number; });
   proposal_envelopes_.erase(proposal_envelopes_.begin(), proposal_envelopes_.lower_bound({of.number + 1, {}}));

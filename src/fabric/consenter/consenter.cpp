@@ -62,7 +62,12 @@ Result<void> Consenter::restore() {
     if (rank == StoreRank::unconfirmed) witnesses_.emplace(self_, store_id_, blocks_.base().number + 1);
   }
   core_.emplace(std::move(restored), limits_);
+  update_batch_timeout();
   return {};
+}
+
+void Consenter::update_batch_timeout() {
+  core_->set_batch_timeout(blocks_.may_have_expiring_data(height()) ? config_->batch_timeout_ms : 0);
 }
 
 void Consenter::start() {
@@ -111,6 +116,14 @@ void Consenter::request_sync() {
 void Consenter::on_tick(TimeMs now_ms, TimeMs overshoot_ms) {
   if (static_cast<BlockNumber>(head_.number) > requested_sync_.number) request_sync();
   for (const auto& [hash, proposal] : std::exchange(waiting_for_bodies_, {})) on(group::Execute{proposal});
+  const auto searched = failure_ ? Result<void>() : blocks_.continue_expiry_search(height());
+  if (!searched && searched.error().code != Code::not_found) failure_ = searched.error();
+  else if (!searched)
+    log_.warn(
+        "blocks wait for BatchTimeout, because the channel may have private data that expires: {}; restore the "
+        "archived blocks to let this orderer check them",
+        searched.error().text);
+  update_batch_timeout();
   now_ms_ = now_ms;
   vote_if_confirmed({now_ms, overshoot_ms});
   step(group::Tick{now_ms, overshoot_ms});

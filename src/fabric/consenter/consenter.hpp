@@ -111,6 +111,7 @@ class Consenter final : private node::CoreHost {
 
   // consenter.cpp: incoming events
   Result<void> restore();  // Creates the core from the store.
+  void update_batch_timeout();
   void step(group::Event event);
   void run();
   void handle(const NodeId& from, SignedVote vote);

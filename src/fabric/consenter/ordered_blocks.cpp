@@ -51,6 +51,7 @@ Result<std::optional<OrderedBlocks::Tip>> OrderedBlocks::load_tip() {
   if (!import && !head) return std::nullopt;
   has_import_ = import.has_value();
   first_block_ = TRY(find_row<FirstBlock>(store_, {kFirstBlockTag})).value_or(FirstBlock()).number;
+  expiry_ = TRY(find_row<ExpirySearch>(store_, {kExpirySearchTag})).value_or(ExpirySearch());
   if (import) {
     base_ = {import->last.number, import->last.block_hash()};
     begun_ms_ = import->time_ms;
@@ -153,6 +154,31 @@ Result<void> OrderedBlocks::add_block(const OrderedBlock& block, const EnvelopeL
   log_.erase_up_to(batch, decided.first);
   batch.put(numbered(kOrderedTag, decided.first), tars::encode(block));
   batch.put(Bytes{kHeadTag}, tars::encode(block.seal));
+  if (!expiry_.has_found && expiry_.next_block == block.seal.number) {
+    ++expiry_.next_block;
+    for (std::uint32_t i = 0; i < envelopes.size(); ++i)
+      expiry_.has_found |= defines_expiring_collection(*envelopes[i]) && !std::ranges::binary_search(block.left_out, i);
+    batch.put(Bytes{kExpirySearchTag}, tars::encode(expiry_));
+  }
+  return write(batch);
+}
+
+Result<void> OrderedBlocks::continue_expiry_search(std::uint64_t height) {
+  constexpr std::size_t kBytesMax = 256U << 10;  // The orderer's other work waits meanwhile.
+  const auto is_done = [&] { return expiry_.has_found || expiry_.next_block >= height || is_search_blocked_; };
+  if (is_done()) return {};
+  for (std::size_t bytes = 0; bytes < kBytesMax && !is_done();) {
+    const auto block = opened_block(expiry_.next_block);
+    is_search_blocked_ = !block;
+    if (!block) return fail(Code::not_found, "cannot read block {}: {}", expiry_.next_block, block.error().text);
+    for (const std::string& envelope : block->data.value_or(BlockData()).envelopes) {
+      expiry_.has_found |= defines_expiring_collection(envelope);
+      bytes += envelope.size();
+    }
+    ++expiry_.next_block;
+  }
+  kv::WriteBatch batch;
+  batch.put(Bytes{kExpirySearchTag}, tars::encode(expiry_));
   return write(batch);
 }
 

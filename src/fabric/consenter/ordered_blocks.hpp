@@ -9,6 +9,7 @@
 #include <set>
 
 #include "fabric/consenter/cut_block.hpp"
+#include "fabric/consenter/expiring_collections.hpp"
 #include "fabric/consenter/first_store.hpp"
 #include "scheduling/group/events.hpp"
 #include "storage/ledger/consensus_log.hpp"
@@ -83,6 +84,12 @@ class OrderedBlocks {
   Result<void> add_record(const group::Persist& persist, const BlockSeal& seal, const EnvelopeList& envelopes);
   Result<void> add_block(const OrderedBlock& block, const EnvelopeList& envelopes);
 
+  // Returns true unless all blocks below `height` are known to define no private data that expires.
+  bool may_have_expiring_data(std::uint64_t height) const { return !expiry_.excludes_expiry(height); }
+  // Searches some of the blocks that add_block() has not seen. At one that it cannot read, it fails with not_found
+  // once, and then does nothing until serve_from() is called.
+  Result<void> continue_expiry_search(std::uint64_t height);
+
   // Returns the block as an encoded Fabric Block.
   Result<std::string> block(std::uint64_t number) const;
   // Returns the decoded block. The envelopes are read from the store unless `find_cached` returns them.
@@ -118,6 +125,8 @@ class OrderedBlocks {
   bool has_import_ = false;
   TimeMs begun_ms_ = 0;
   BlockNumber first_block_ = 0;
+  ExpirySearch expiry_;
+  bool is_search_blocked_ = false;
   ledger::ConsensusLog log_;
   std::set<ProposalKey> undecided_;  // The undecided proposals whose envelopes have been written.
 };

@@ -16,6 +16,7 @@ inline constexpr std::uint8_t kBeginningTag = 0xa0, kHeadTag = 0xa1, kJoinedWith
 inline constexpr std::uint8_t kImportTag = 0xa4, kIdentityTag = 0xa5, kFirstBlockTag = 0xa6;
 // Followed by a block number: a copy of the envelopes of an archived block that the orderer still needs.
 inline constexpr std::uint8_t kKeptEnvelopesTag = 0xa7;
+inline constexpr std::uint8_t kExpirySearchTag = 0xa8;  // Release 0.4.0 neither reads nor updates it.
 
 // The envelopes of earlier blocks have been archived.
 struct FirstBlock {

@@ -138,14 +138,17 @@ net::GrpcMethods Endorser::methods() {
 void Endorser::serve(const GrpcStreamPtr& stream, ProposalAtHeight request) {
   auto opened = open_proposal(std::move(request.proposal));
   if (!opened) return stream->finish({GrpcCode::unknown, opened.error().text});
-  process(std::make_shared<const OpenedProposal>(std::move(*opened)), request.height, request.only_evaluates,
-          [stream](const Result<ProposalResponse>& response) {
-            if (response) net::answer(*stream, encode(*response));
-            else stream->finish({grpc_code_of(response.error().code), response.error().text});
-          });
+  process(
+      std::make_shared<const OpenedProposal>(std::move(*opened)), request.height, request.only_evaluates,
+      [stream](const Result<ProposalResponse>& response) {
+        if (response) net::answer(*stream, encode(*response));
+        else stream->finish({grpc_code_of(response.error().code), response.error().text});
+      },
+      stream->requester());
 }
 
-void Endorser::process(const ProposalPtr& proposal, std::uint64_t height, bool only_evaluates, Endorsed then) {
+void Endorser::process(const ProposalPtr& proposal, std::uint64_t height, bool only_evaluates, Endorsed then,
+                       RequesterPtr requester) {
   const ServiceContext& service = peer_.context().service;
   const std::string& channel_id = proposal->channel.channel_id;
   received_.add();
@@ -177,10 +180,11 @@ void Endorser::process(const ProposalPtr& proposal, std::uint64_t height, bool o
   service.signatures.check(
       msps, proposal->signer.creator, {sent.proposal}, sent.signature,
       [this, proposal, channel, config, &msps, height, only_evaluates, name = std::move(*name),
-       then = std::move(counted)](const IdentityPtr& creator) mutable {
+       requester = std::move(requester), then = std::move(counted)](const IdentityPtr& creator) mutable {
         if (const auto good = check_creator(*proposal, msps, creator, peer_.context().service); !good)
           return then(pass(good));
         Invocation invocation{{}, nullptr, proposal, creator, std::move(name), *proposal->spec->input};
+        invocation.requester = std::move(requester);
         if (!channel) return run(std::move(invocation), std::move(then));
         channel->when_current(height, [this, channel, only_evaluates, invocation = std::move(invocation),
                                        then = std::move(then)]() mutable {
@@ -262,6 +266,7 @@ void Endorser::invoke_for(const Invocation& caller, const std::string& target, C
   const std::string channel_id =
       slash == target.npos || slash + 1 == target.size() ? caller.channel.config->id : target.substr(slash + 1);
   Invocation callee{caller.channel, caller.simulation, caller.proposal, caller.creator, name, std::move(input), true};
+  callee.requester = caller.requester;
   if (channel_id != caller.channel.config->id) {
     PeerChannel* const other = peer_.find(channel_id);
     if (!other)

@@ -5,6 +5,7 @@
 // A peer that is not current still endorses writes, because validation rejects them if their reads are outdated.
 // Nothing checks the result of a query or a chaincode's error, so the peer returns not_current instead of those.
 #pragma once
+#include "base/requester.hpp"
 #include "fabric/peer/peer.hpp"
 
 namespace hanse::fabric {
@@ -36,7 +37,8 @@ class Endorser {
   net::GrpcMethods methods();
   std::size_t running_count() const { return running_count_; }
   // Waits briefly for `height`, then simulates and signs. May call `then` before it returns.
-  void process(const ProposalPtr& proposal, std::uint64_t height, bool only_evaluates, Endorsed then);
+  void process(const ProposalPtr& proposal, std::uint64_t height, bool only_evaluates, Endorsed then,
+               RequesterPtr requester = nullptr);
   // Runs a call from one chaincode to `target`, which is "name" or "name/channel".
   void invoke_for(const Invocation& caller, const std::string& target, ChaincodeInput input, Completed completed);
 

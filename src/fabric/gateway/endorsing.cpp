@@ -103,10 +103,12 @@ class PlannerHost : public std::enable_shared_from_this<PlannerHost> {
             self->step(Planner::Responded{peer, from_remote_peer(answer)});
           });
     } else {
-      endorser_.process(proposal_, 0, only_evaluates_,
-                        [self = shared_from_this(), peer = send.peer](Result<ProposalResponse> response) {
-                          self->step(Planner::Responded{peer, from_local_peer(std::move(response))});
-                        });
+      endorser_.process(
+          proposal_, 0, only_evaluates_,
+          [self = shared_from_this(), peer = send.peer](Result<ProposalResponse> response) {
+            self->step(Planner::Responded{peer, from_local_peer(std::move(response))});
+          },
+          stream_->requester());
     }
     step(Planner::ProposalSent{});
   }

@@ -10,6 +10,7 @@
 #include <set>
 #include <string>
 
+#include "base/requester.hpp"
 #include "net/address.hpp"
 #include "net/grpc/grpc_code.hpp"
 #include "net/io.hpp"
@@ -42,6 +43,9 @@ class GrpcStream {
   std::function<void()> on_drained;               // nothing is queued
   std::function<void(const GrpcStatus&)> on_end;  // once, for any reason
 
+  // Returns a requester that leaves when the stream ends.
+  const RequesterPtr& requester() const { return requester_; }
+
   // Each does nothing once the stream has been finished or has ended.
   void send(std::string_view message);
   void finish(GrpcStatus status = {});  // Ends the stream after the queued messages. A client sends no status.
@@ -62,6 +66,7 @@ class GrpcStream {
 
   GrpcConnection* connection_ = nullptr;  // null: it has ended
   std::shared_ptr<const TlsPeer> peer_;   // shared with the connection
+  RequesterPtr requester_ = std::make_shared<Requester>("");
   std::int32_t id_ = 0;
   std::string path_, in_, out_;
   std::size_t out_sent_ = 0;

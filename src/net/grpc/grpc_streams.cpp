@@ -197,6 +197,7 @@ void GrpcConnection::end(GrpcStream& stream, const GrpcStatus& otherwise) {
   take_incoming(stream);
   unread_bytes_ -= stream.queued_bytes();
   stream.connection_ = nullptr;
+  stream.requester_->leave();
   stream.out_.clear();
   stream.out_.shrink_to_fit();
   stream.out_sent_ = 0;

@@ -15,6 +15,8 @@ namespace {
 constexpr std::size_t kReadBytes = 16u << 10;        // A longer head enlarges the buffer, up to the limit.
 constexpr std::size_t kJoinBodyBytesMax = 4u << 10;  // a shorter body is copied behind its head: one buffer to write
 constexpr std::chrono::seconds kLingerMax{1};
+// A client that has closed only its sending side looks like one that has gone. Its queries get this long to end.
+constexpr std::chrono::seconds kHalfClosedTime{1};
 
 bool requires_certificate(const TlsContext& tls) { return !tls.files().authorities.text.empty(); }
 
@@ -66,6 +68,7 @@ void HttpConnection::count_answer_bytes(std::size_t added, std::size_t gone) {
 
 void HttpConnection::start() {
   if (const auto remote = socket_->remote()) peer_ = to_text({remote->address().to_string(), remote->port()});
+  requester_ = std::make_shared<Requester>(peer_.substr(0, peer_.rfind(':')));
   is_from_loopback_ = socket_->is_from_here();
   idle_since_ = side_.now = std::chrono::steady_clock::now();
   side_.connections.insert(shared_from_this());
@@ -76,6 +79,7 @@ void HttpConnection::start() {
 void HttpConnection::close() {
   if (closed_) return;
   closed_ = true;
+  if (requester_) requester_->leave();
   side_.connections.erase(shared_from_this());
   if (const auto session = std::exchange(web_socket_, {})) return session->end();
   socket_->close();  // pending operations return with an error and let go of this
@@ -99,6 +103,7 @@ void HttpConnection::on_read(ErrorCode error, std::size_t count) {
   if (error && socket_->tls_problem()) turn_away(*socket_->tls_problem());
   if (error) {   // a client may close its sending side and still wait for answers
     ending_ = true;
+    requester_->leave_after(kHalfClosedTime);
     if (error != asio::error::eof || lingering_ || unanswered() == 0) close();
     return;
   }
@@ -237,6 +242,7 @@ void HttpConnection::dispatch() {
   if (slot.close_after) ending_ = true;
   slots_.push_back(std::move(slot));
   const std::uint64_t number = first_slot_number_ + slots_.size() - 1;
+  const RequesterScope scope(requester_);
   shared_.handler(std::move(request), Answer(weak_from_this(), number));
 }
 

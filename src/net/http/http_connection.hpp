@@ -11,6 +11,7 @@
 #include <deque>
 #include <unordered_set>
 
+#include "base/requester.hpp"
 #include "net/http/http_server.hpp"
 #include "net/http/http_socket.hpp"
 #include "net/io_context.hpp"
@@ -81,6 +82,7 @@ class HttpConnection : public std::enable_shared_from_this<HttpConnection> {
 
   void start();
   const std::string& peer() const { return peer_; }
+  const RequesterPtr& requester() const { return requester_; }
   void answer(std::uint64_t slot_number, HttpResponse response);   // on the loop
   void check_deadlines();
   void judge_by(const std::shared_ptr<const TlsContext>& tls);  // closes what it does not admit
@@ -129,6 +131,7 @@ class HttpConnection : public std::enable_shared_from_this<HttpConnection> {
   HttpLoopSide& side_;
   std::shared_ptr<HttpSocket> socket_;
   std::string peer_;
+  RequesterPtr requester_;
   HttpRequestParser parser_;
   std::string buffer_;                 // bytes read and not yet parsed: [begin_, end_)
   std::size_t begin_ = 0, end_ = 0;

@@ -147,6 +147,7 @@ void WebSocketSession::deliver(WebSocketMessage message) {
     const std::lock_guard lock(mutex_);
     ++under_way_;
   }
+  const RequesterScope scope(connection_->requester());
   receiver_(std::move(message), Answer(weak_from_this()));
 }
 

@@ -100,7 +100,8 @@ class Search {
                   block.number());
     proof::TransactionClaim claim{.index = static_cast<std::uint32_t>(found - ran.begin()), .log = request_.event};
     if (request_.with_receipt || request_.event) claim.receipt_nodes.emplace();
-    TRY(ledger::prove_transaction(genesis_.config.suite, ran, block.receipts, claim));
+    const auto tries = TRY(ledger::TransactionTries::build(genesis_.config.suite, ran, block.receipts));
+    TRY(tries.prove(claim));
     proof_.block = block.signed_header;
     if (block.unsigned_header) proof_.block = {.header = header_message(*block.unsigned_header)};
     proof_.claim = std::move(claim);

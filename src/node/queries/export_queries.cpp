@@ -120,6 +120,7 @@ Result<Bytes> export_chunk(const ViewPtr& view, const port::ExportRequest& reque
 
 void NodeService::expire() {
   prover_->expire();
+  traces_->expire();
   export_cache_->expire();
 }
 
@@ -137,8 +138,8 @@ void NodeService::handle(port::ReadExport request, port::ReplyTo<port::ReadExpor
                             blocks->first >= host_.view()->head().number - kFollowerLagMax;
   Jobs& jobs = is_following ? host_.news_jobs() : host_.client_jobs();
   const group::HeadAge age = host_.head_age();
-  jobs.post([age, view = host_.view(), query = std::move(*decoded), cache = export_cache_,
-             reply = std::move(reply)]() mutable { reply(export_chunk(view, query, *cache, {}, age)); });
+  jobs.post_query([age, view = host_.view(), query = std::move(*decoded), cache = export_cache_,
+                   reply = std::move(reply)]() mutable { reply(export_chunk(view, query, *cache, {}, age)); });
 }
 
 }  // namespace hanse::node

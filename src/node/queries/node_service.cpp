@@ -100,7 +100,7 @@ Result<PointedQuery> trace_of(const ViewPtr& view, port::TraceTransaction reques
 void trace_block(port::OneReply<std::string> reply, executors::RemoteQueries* remote, Jobs& jobs,
                  std::shared_ptr<trace_process::Processes> processes, FindQuery find) {
   if (remote != nullptr) return run_anywhere(*remote, std::move(find), std::move(reply), json_of);
-  jobs.post([processes = std::move(processes), find = std::move(find), reply = std::move(reply)]() mutable {
+  jobs.post_query([processes = std::move(processes), find = std::move(find), reply = std::move(reply)]() mutable {
     const auto found = find();
     if (!found) return reply(pass(found));
     const auto& [before, query] = *found;
@@ -112,8 +112,10 @@ void trace_block(port::OneReply<std::string> reply, executors::RemoteQueries* re
 std::shared_ptr<executors::RemoteQueries> remote_queries_of(GroupHost& host) {
   if (host.config().executors == nullptr) return nullptr;
   return std::make_shared<executors::RemoteQueries>(
-      *host.config().executors,
-      [&host](std::move_only_function<void()> job) { host.client_jobs().post(std::move(job)); });
+      *host.config().executors, [&host](std::move_only_function<void()> job) {
+        const RequesterPtr& requester = RequesterScope::current();
+        host.client_jobs().post_in_turn(requester ? requester->client() : "", std::move(job));
+      });
 }
 
 }  // namespace
@@ -282,7 +284,8 @@ void NodeService::handle(port::GetPendingBlock, port::ReplyTo<port::GetPendingBl
 
 void NodeService::handle(port::GetBlock request, port::ReplyTo<port::GetBlock> reply) {
   if (!request.with_transactions) return reply(block_view(*host_.view(), request));
-  host_.client_jobs().post([view = host_.view(), request, reply = std::move(reply)]() mutable { reply(block_view(*view, request)); });
+  host_.client_jobs().post_query(
+      [view = host_.view(), request, reply = std::move(reply)]() mutable { reply(block_view(*view, request)); });
 }
 
 // Who follows the chain asks for them with every block, and they are read in no time beside a call.
@@ -303,9 +306,9 @@ void NodeService::handle(port::GetHead, port::ReplyTo<port::GetHead> reply) {
 void NodeService::handle(port::GetLogs request, port::ReplyTo<port::GetLogs> reply) {
   const bool is_news = request.first == request.last;
   Jobs& jobs = is_news ? host_.news_jobs() : host_.client_jobs();
-  jobs.post([view = host_.view(), request = std::move(request), reply = std::move(reply)]() mutable {
+  jobs.post_query([view = host_.view(), request = std::move(request), reply = std::move(reply)]() mutable {
     const auto end = std::chrono::steady_clock::now() + kLogsWithin;
-    reply(view->logs(request, [end] { return std::chrono::steady_clock::now() < end; }));
+    reply(view->logs(request, [end] { return std::chrono::steady_clock::now() < end && !RequesterScope::has_left(); }));
   });
 }
 
@@ -349,6 +352,11 @@ void NodeService::handle(port::GetStatus, port::ReplyTo<port::GetStatus> reply) 
 }
 
 void NodeService::handle(port::TraceTransaction request, port::ReplyTo<port::TraceTransaction> reply) {
+  if (!port::has_script(request.options) && !has_executors()) {
+    host_.client_jobs().post_query([traces = traces_, view = host_.view(), request = std::move(request),
+                                    reply = std::move(reply)]() mutable { reply(traces->trace(view, request)); });
+    return;
+  }
   trace_block(std::move(reply), !port::has_script(request.options) && has_executors() ? remote_.get() : nullptr,
               host_.client_jobs(), trace_processes_,
               [view = host_.view(), request]() mutable { return trace_of(view, std::move(request)); });

@@ -13,6 +13,7 @@
 #include "node/queries/pending_state.hpp"
 #include "node/queries/proofs.hpp"
 #include "node/queries/run_report.hpp"
+#include "node/queries/transaction_traces.hpp"
 
 namespace hanse::node {
 
@@ -109,6 +110,7 @@ class NodeService {
   const std::shared_ptr<PendingState> pending_ = std::make_shared<PendingState>();  // shared with client jobs
   const std::shared_ptr<Prover> prover_ = std::make_shared<Prover>();               // shared with the jobs that prove
   const std::shared_ptr<ExportCache> export_cache_ = make_export_cache();           // shared with client jobs
+  const std::shared_ptr<TransactionTraces> traces_ = std::make_shared<TransactionTraces>();  // shared with client jobs
   const std::shared_ptr<trace_process::Processes> trace_processes_ =
       std::make_shared<trace_process::Processes>();         // shared with the jobs that trace
   const std::shared_ptr<executors::RemoteQueries> remote_;  // shared with copies of this; null without executors

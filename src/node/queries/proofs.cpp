@@ -23,8 +23,29 @@ Result<void> check_verifiable(const ledger::LedgerView& view, const BlockHeader&
   return fail(Code::not_supported, "no proof is available for this imported transaction: {}", checked.error().text);
 }
 
-Result<BlockNumber> prove_transaction(const ledger::LedgerView& view, const Hash& hash,
-                                      proof::TransactionClaim& claim) {
+}  // namespace
+
+Result<Prover::TriesPtr> Prover::transaction_tries(const ledger::LedgerView& view,
+                                                   const ledger::LedgerView::HashedHeader& block) {
+  constexpr std::size_t kBlocksKept = 4;
+  TRY(view.keeps_whole(block.header.number));
+  {
+    const std::lock_guard lock(blocks_mutex_);
+    blocks_used_ = std::chrono::steady_clock::now();
+    for (const auto& [hash, tries] : blocks_)
+      if (hash == block.hash) return tries;
+  }
+  const auto transactions = TRY(transactions_that_ran(view, block.header));
+  const auto receipts = TRY(view.receipts(block.header.number));
+  auto tries = TRY(ledger::TransactionTries::build(view.config().suite, transactions, receipts));
+  const std::lock_guard lock(blocks_mutex_);
+  std::erase_if(blocks_, [&](const auto& one) { return one.first == block.hash; });
+  if (blocks_.size() == kBlocksKept) blocks_.pop_front();
+  return blocks_.emplace_back(block.hash, std::make_shared<const ledger::TransactionTries>(std::move(tries))).second;
+}
+
+Result<BlockNumber> Prover::prove_transaction(const ledger::LedgerView& view, const Hash& hash,
+                                              proof::TransactionClaim& claim) {
   const auto place = TRY(view.place_of(hash));
   const Error unknown{Code::not_found, std::string(proof::kUnknownTransaction.wording), Cause::unknown_hash};
   if (!place) return std::unexpected(unknown);
@@ -32,17 +53,15 @@ Result<BlockNumber> prove_transaction(const ledger::LedgerView& view, const Hash
   const auto header = TRY(view.header(number));
   if (const auto extra = tars::decode<HeaderExtra>(header.header.extra_data); !extra || !extra->transactions_trie)
     return fail(Code::not_supported, "block {} predates feature_state_trie and has no transaction trie", number);
-  const auto transactions = TRY(transactions_that_ran(view, header.header));
-  const auto receipts = TRY(view.receipts(number));
+  const TriesPtr tries = TRY(transaction_tries(view, header));
   claim.index = place->index;
-  if (claim.index < transactions.size() && transactions[claim.index].hash != hash)  // the lookup uses a hash prefix
-    return std::unexpected(unknown);
-  TRY(ledger::prove_transaction(view.config().suite, transactions, receipts, claim));
+  const auto proved = tries->prove(claim);
+  if (!proved && proved.error().code == Code::corrupt) return pass(proved);
+  if (!tries->has_at(claim.index, hash)) return std::unexpected(unknown);  // The lookup uses a hash prefix.
+  TRY(proved);
   if (number < view.genesis_number()) TRY(check_verifiable(view, header.header, claim));
   return number;
 }
-
-}  // namespace
 
 Result<ledger::PinnedState> Prover::pinned(const ViewPtr& view, BlockNumber number) {
   const std::lock_guard lock(mutex_);
@@ -56,6 +75,10 @@ Result<ledger::PinnedState> Prover::pinned(const ViewPtr& view, BlockNumber numb
 }
 
 void Prover::expire() {
+  {
+    const std::lock_guard lock(blocks_mutex_);
+    if (std::chrono::steady_clock::now() - blocks_used_ > std::chrono::seconds(5)) blocks_.clear();
+  }
   const std::unique_lock lock(mutex_, std::try_to_lock);
   if (lock && std::chrono::steady_clock::now() - asked_ > std::chrono::seconds(30)) pinned_.reset();
 }
@@ -84,8 +107,8 @@ Result<proof::Proof> Prover::prove(const ViewPtr& view, port::GetProof request) 
 
 void NodeService::handle(port::GetProof request, port::ReplyTo<port::GetProof> reply) {
   const bool is_pooled = host_.bodies().find_by_hash(request.transaction) != nullptr;
-  host_.client_jobs().post([is_pooled, view = host_.view(), prover = prover_, request = std::move(request),
-                            reply = std::move(reply)]() mutable {
+  host_.client_jobs().post_query([is_pooled, view = host_.view(), prover = prover_, request = std::move(request),
+                                  reply = std::move(reply)]() mutable {
     auto proved = prover->prove(view, std::move(request));
     if (!proved && proved.error().cause == Cause::unknown_hash && !is_pooled)
       proved = unknown_hash(*view, proved.error());

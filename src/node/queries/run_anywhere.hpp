@@ -17,8 +17,13 @@ using FindQuery = std::move_only_function<Result<PointedQuery>()>;
 // `answer_of`(point, result) makes the reply.
 template <class Value, class AnswerOf>
 void run_anywhere(executors::RemoteQueries& remote, FindQuery find, port::OneReply<Value> reply, AnswerOf answer_of) {
-  remote.run([find = std::move(find), reply = std::move(reply),
+  remote.run([find = std::move(find), reply = std::move(reply), requester = RequesterScope::current(),
               answer_of]() mutable -> std::optional<executors::PreparedQuery> {
+    const RequesterScope scope(requester);
+    if (RequesterScope::has_left()) {
+      reply(std::unexpected(port::abandoned_error()));
+      return std::nullopt;
+    }
     auto found = find();
     if (!found) {
       reply(pass(found));

@@ -195,12 +195,12 @@ Result<CallAnswer> try_brief_call(const GroupHost& host, const RunWatcher& watch
 
 void NodeService::with_point(const port::BlockRef& at, bool pending, PointUser use) {
   if (!pending) {
-    host_.client_jobs().post(
+    host_.client_jobs().post_query(
         [view = host_.view(), at, use = std::move(use)]() mutable { use(StatePoint::at(view, at)); });
     return;
   }
   const auto run_pool = [&host = host_, state = pending_](PoolSnapshot pool, PointUser use) {
-    host.client_jobs().post([&host, state, pool = std::move(pool), use = std::move(use)]() mutable {
+    host.client_jobs().post_query([&host, state, pool = std::move(pool), use = std::move(use)]() mutable {
       const auto view = host.view();
       use(state->point(view, pending_transactions(*view, host.bodies(), *pool.waiting), pool.next_block_ms));
     });
@@ -209,10 +209,12 @@ void NodeService::with_point(const port::BlockRef& at, bool pending, PointUser u
     run_pool(read_pool_(), std::move(use));
     return;
   }
-  read_pool({}, [&host = host_, run_pool, use = std::move(use)](auto waiting) mutable {
-    if (waiting) run_pool(PoolSnapshot{std::move(*waiting), host.wall_ms()}, std::move(use));
-    else use(pass(waiting));
-  });
+  read_pool(
+      {}, [&host = host_, run_pool, requester = RequesterScope::current(), use = std::move(use)](auto waiting) mutable {
+        const RequesterScope scope(std::move(requester));
+        if (waiting) run_pool(PoolSnapshot{std::move(*waiting), host.wall_ms()}, std::move(use));
+        else use(pass(waiting));
+      });
 }
 
 template <class Request, class Value, class Query>
@@ -286,7 +288,7 @@ void NodeService::handle(port::TraceCall request, port::ReplyTo<port::TraceCall>
     query_in_job(std::move(request.call), std::move(reply), call_query<std::string>(host_, run));
     return;
   }
-  host_.client_jobs().post(
+  host_.client_jobs().post_query(
       [view = host_.view(), run, request = std::move(request), reply = std::move(reply)]() mutable {
         reply(run_within_block<std::string>(view, request, run));
       });
@@ -333,9 +335,8 @@ void NodeService::handle(port::GetAccount request, port::ReplyTo<port::GetAccoun
 }
 
 void NodeService::handle(port::GetContractPaths request, port::ReplyTo<port::GetContractPaths> reply) {
-  host_.client_jobs().post([view = host_.view(), request = std::move(request), reply = std::move(reply)]() mutable {
-    reply(read_paths(*view, request.addresses));
-  });
+  host_.client_jobs().post_query([view = host_.view(), request = std::move(request),
+                                  reply = std::move(reply)]() mutable { reply(read_paths(*view, request.addresses)); });
 }
 
 void NodeService::handle(port::GetStorage request, port::ReplyTo<port::GetStorage> reply) {

@@ -4,6 +4,7 @@
 
 #include <chrono>
 
+#include "base/requester.hpp"
 #include "computing/executor/calls/simulate.hpp"
 
 namespace hanse::node {
@@ -12,7 +13,8 @@ namespace {
 tracing::TraceBudget budget_of(std::uint32_t timeout_ms) {
   const auto end =
       std::chrono::steady_clock::now() + std::chrono::milliseconds(std::min(timeout_ms, tracing::kTraceTimeMsMax));
-  return {tracing::kTraceBytesMax, [end] { return std::chrono::steady_clock::now() > end; }};
+  return {tracing::kTraceBytesMax,
+          [end] { return std::chrono::steady_clock::now() > end || RequesterScope::has_left(); }};
 }
 
 // A run that was stopped says so in its own words.
@@ -27,6 +29,11 @@ Result<T> unless_worthless(const tracing::TraceBudget& budget, const StatePoint&
 Result<std::string> trace(const StatePoint& point, const state::StateReader& state, const executor::TraceJob& job,
                           trace_process::Processes& processes) {
   if (port::has_script(job.options)) return point.unless_unread(processes.trace(job, state));
+  return trace_without_script(point, state, job);
+}
+
+Result<std::string> trace_without_script(const StatePoint& point, const state::StateReader& state,
+                                         const executor::TraceJob& job) {
   auto budget = budget_of(job.options.timeout_ms);
   return unless_worthless(budget, point, executor::run(job, state, budget));
 }

@@ -12,6 +12,8 @@ namespace hanse::node {
 // Returns the tracer's JSON. `state` is the point's state or a call's replacement. `processes` runs custom tracers.
 Result<std::string> trace(const StatePoint& point, const state::StateReader& state, const executor::TraceJob& job,
                           trace_process::Processes& processes);
+Result<std::string> trace_without_script(const StatePoint& point, const state::StateReader& state,
+                                         const executor::TraceJob& job);
 // Returns the state after `ran`, a prefix of a block's executed transactions. `before` must outlive the result.
 Result<std::shared_ptr<const state::StateReader>> state_after(const StatePoint& before,
                                                               std::span<const Transaction> ran,

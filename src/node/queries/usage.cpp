@@ -72,7 +72,7 @@ Result<port::GetUsage::Reply> usage_page(const ledger::LedgerView& view, const p
 }
 
 void NodeService::handle(port::GetUsage request, port::ReplyTo<port::GetUsage> reply) {
-  host_.client_jobs().post(
+  host_.client_jobs().post_query(
       [view = host_.view(), &metrics = host_.metrics(), request, reply = std::move(reply)]() mutable {
         auto page = usage_page(*view, request);
         if (!page) return reply(pass(page));

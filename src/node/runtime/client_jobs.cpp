@@ -7,8 +7,26 @@
 #include "node/runtime/thread_priority.hpp"
 
 namespace hanse::node {
+namespace {
 
-ClientJobs::ClientJobs(std::size_t thread_count) {
+void enqueue(auto& waiting, auto job) {
+  const Requester* const requester = job.requester.get();
+  waiting.lane(requester != nullptr ? requester->client() : "").lane(requester).items.push_back(std::move(job));
+}
+
+void run_or_drop(auto job) {
+  if (std::chrono::steady_clock::now() > job.deadline) {  // The connection's other queries may still be in time.
+    job.requester = std::make_shared<Requester>("");
+    job.requester->leave();
+  }
+  const RequesterScope scope(std::move(job.requester));
+  if (!RequesterScope::has_left()) job.run();
+  job.run = nullptr;  // Its unused replies see the scope.
+}
+
+}  // namespace
+
+ClientJobs::ClientJobs(std::size_t thread_count, std::chrono::milliseconds wait_max) : wait_max_(wait_max) {
   for (std::size_t i = 0; i < thread_count; ++i) threads_.emplace_back([this] { run(); });
 }
 
@@ -22,18 +40,28 @@ ClientJobs::~ClientJobs() {
   for (std::thread& thread : threads_) thread.join();
 }
 
-void ClientJobs::post(std::move_only_function<void()> job) {
+void ClientJobs::post(std::move_only_function<void()> job) { push({std::move(job), nullptr}); }
+
+void ClientJobs::post_query(std::move_only_function<void()> job) {
+  push({std::move(job), RequesterScope::current(), std::chrono::steady_clock::now() + wait_max_});
+}
+
+void ClientJobs::post_in_turn(std::string client, std::move_only_function<void()> job) {
+  push({std::move(job), std::make_shared<Requester>(std::move(client))});
+}
+
+void ClientJobs::push(Job job) {
   {
     const std::lock_guard lock(mutex_);
-    waiting_.push_back(std::move(job));
+    enqueue(waiting_, std::move(job));
   }
   changed_.notify_one();
 }
 
 void ClientJobs::wait() {
-  std::deque<std::move_only_function<void()>> dropped;   // their replies may be heard elsewhere: not under the lock
+  std::vector<Job> dropped;  // their replies may be heard elsewhere: not under the lock
   std::unique_lock lock(mutex_);
-  dropped.swap(waiting_);
+  while (!waiting_.empty()) dropped.push_back(waiting_.pop());
   lock.unlock();
   dropped.clear();
   lock.lock();
@@ -47,12 +75,20 @@ void ClientJobs::run() {
   for (;;) {
     changed_.wait(lock, [this] { return stopping_ || !waiting_.empty(); });
     if (waiting_.empty()) return;
-    auto job = std::move(waiting_.front());
-    waiting_.pop_front();
+    std::vector<Job> jobs;
+    jobs.push_back(waiting_.pop());
+    // Abandoned queries count towards their port's limit, so all of them go at once.
+    if (const auto is_abandoned = [](const Job& job) { return job.requester && job.requester->has_left(); };
+        is_abandoned(jobs.front())) {
+      for (auto rest = std::exchange(waiting_, {}); !rest.empty();) {
+        Job job = rest.pop();
+        if (is_abandoned(job)) jobs.push_back(std::move(job));
+        else enqueue(waiting_, std::move(job));
+      }
+    }
     ++running_;
     lock.unlock();
-    job();
-    job = nullptr;             // and what it holds, before it counts as ended
+    for (Job& job : jobs) run_or_drop(std::move(job));
     lock.lock();
     --running_;
     changed_.notify_all();

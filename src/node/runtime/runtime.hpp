@@ -37,6 +37,11 @@ class Jobs {
  public:
   virtual ~Jobs() = default;
   virtual void post(std::move_only_function<void()> job) = 0;   // any thread, jobs too
+  // Posts a job for the thread's requester (base/requester.hpp). It may be destroyed without running once that has
+  // left.
+  virtual void post_query(std::move_only_function<void()> job) { post(std::move(job)); }
+  // Posts a job that takes its turn with those of other clients, and is never dropped for its client's sake.
+  virtual void post_in_turn(std::string /*client*/, std::move_only_function<void()> job) { post(std::move(job)); }
   virtual void wait() = 0;                                      // until none is left
 };
 

@@ -55,6 +55,7 @@ class Turns {
   }
 
   void take_in_passing() {
+    const RequesterScope nobody(nullptr);  // A strand works for all clients.
     Lock lock(mutex_);
     if (running_ || stopping_ || !woken_) return;
     take(lock);

@@ -187,6 +187,59 @@ TEST(ClientJobs, EndWithWhatHasBegun) {
   while (ran == 1) std::this_thread::yield();
 }
 
+// Queues jobs behind one that blocks, and records the names of those that run.
+struct QueuedQueries {
+  explicit QueuedQueries(std::chrono::milliseconds wait_max = std::chrono::minutes(1)) : jobs(1, wait_max) {
+    std::promise<void> begun;
+    auto has_begun = begun.get_future();
+    jobs.post([this, begun = std::move(begun)]() mutable {
+      begun.set_value();
+      open.get_future().wait();
+    });
+    has_begun.wait();
+  }
+  void post(const RequesterPtr& requester, std::string_view names) {
+    const RequesterScope scope(requester);
+    for (const char name : names) jobs.post_query([this, name, held = held] { order += name; });
+  }
+  std::string run() {
+    open.set_value();
+    while (held.use_count() > 1) std::this_thread::yield();
+    jobs.wait();
+    return order;
+  }
+
+  std::promise<void> open;
+  std::string order;
+  const std::shared_ptr<int> held = std::make_shared<int>();  // by each query until it has run or been dropped
+  ClientJobs jobs;
+};
+
+TEST(ClientJobs, ServeClientsAndTheirConnectionsInTurn) {
+  QueuedQueries queries;
+  queries.post(std::make_shared<Requester>("busy"), "aaa");
+  queries.post(std::make_shared<Requester>("busy"), "bb");
+  queries.post(std::make_shared<Requester>("other"), "cc");
+  EXPECT_EQ(queries.run(), "acbcaba");
+}
+
+TEST(ClientJobs, DropTheQueriesOfARequesterThatHasLeft) {
+  QueuedQueries queries;
+  const auto gone = std::make_shared<Requester>("client");
+  queries.post(gone, "aaa");
+  queries.post(std::make_shared<Requester>("client"), "b");
+  gone->leave();
+  EXPECT_EQ(queries.run(), "b");
+}
+
+TEST(ClientJobs, DropQueriesThatHaveWaitedTooLong) {
+  QueuedQueries queries(std::chrono::milliseconds(-1));
+  const auto requester = std::make_shared<Requester>("client");
+  queries.post(requester, "a");
+  EXPECT_EQ(queries.run(), "");
+  EXPECT_FALSE(requester->has_left());
+}
+
 TEST(ClientJobs, YieldEvenInAProcessWithALowPriority) {
   const auto exit_with_nice_of_a_job = [](int of_process) {
     setpriority(PRIO_PROCESS, 0, of_process);

@@ -28,7 +28,7 @@ GroupStatus GroupCore::status() const {
   out.peers = parts_->sync.peers();
   for (const PeerHead& peer : out.peers)
     if (parts_->peer_notes.is_silent(peer.node)) out.silent.push_back(peer.node);
-  if (const auto since = parts_->pool.oldest_includable_since())
+  if (const auto since = parts_->batch_timer.due_since(parts_->pool, parts_->now))
     out.waits_ms = parts_->now - std::max(*since, parts_->decided_at);
   if (const auto ahead = parts_->peer_notes.clock_ahead()) out.clock_ahead_ms = *ahead - parts_->overshoot;
   out.misconduct = replica->misconduct();

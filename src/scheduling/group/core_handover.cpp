@@ -19,7 +19,8 @@ void GroupCore::Parts::on(const BeginHandover&, Effects& effects) {
 
 void GroupCore::Parts::announce_shutdown_if_drained(Effects& effects) {
   if (!handover.is_draining()) return;
-  if (pool.has_pending_from_clients()) {
+  // A leader that drains also cuts the batches that wait for their timeout, which may be those of other nodes' clients.
+  if (pool.has_pending_from_clients() || (batch_timer.is_waiting(pool, now) && pool.size() > 0)) {
     if (!handover.has_drain_timed_out(now)) return;
     effects.push_back(Note{"shutting down before all accepted transactions are decided; peers may still decide them"});
   }

@@ -6,6 +6,7 @@
 #include <deque>
 #include <map>
 
+#include "scheduling/group/batch_timer.hpp"
 #include "scheduling/group/block_fill.hpp"
 #include "scheduling/group/block_pacing.hpp"
 #include "scheduling/group/considering.hpp"
@@ -147,6 +148,7 @@ struct GroupCore::Parts {
   TimeMs overshoot = 0;  // as in Tick
   BlockFill fill;
   BlockPacing pacing;
+  BatchTimer batch_timer;
   GossipBatch gossip_batch;
   IdleGossip idle_gossip;
   Handover handover;

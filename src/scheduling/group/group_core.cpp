@@ -36,6 +36,10 @@ void GroupCore::step(const Event& event, Effects& effects) {
   parts_->settle(effects);
 }
 
+void GroupCore::set_batch_timeout(TimeMs timeout_ms) {
+  parts_->batch_timer.set_timeout(std::min(timeout_ms, parts_->limits.pool.expiry_ms / 2));
+}
+
 void GroupCore::stop(Effects& effects) {
   parts_->gossip(parts_->gossip_batch.take(), effects);
   parts_->replica->stop(parts_->asked);
@@ -56,6 +60,7 @@ void GroupCore::Parts::on(const Tick& tick, Effects& effects) {
   if (was_starting && !startup.is_pending()) send_status({}, effects);
   if (empty_blocks.recovery.extend(*replica, replica->awaited_block(), now)) send_status({}, effects);
   if (decided_at == 0) decided_at = now;
+  batch_timer.on_tick(pool, replica->config(), replica->decided().number + 1, now);
   announce_shutdown_if_drained(effects);
   if (is_held_up()) replica->on_paused_tick(now);
   else
@@ -64,7 +69,10 @@ void GroupCore::Parts::on(const Tick& tick, Effects& effects) {
   considering.on_tick(*replica, pool, now, effects);
   spread_status(effects);
   report_own_vote();
-  gossip(idle_gossip.due(*replica, pool, now, decided_at, limits.view_timeout_ms), effects);
+  // A batch that waits for its timeout is sent again only at first, in case the leader has missed it.
+  if (!batch_timer.is_waiting(pool, now) ||
+      now - pool.oldest_includable_since().value_or(now) < limits.view_timeout_ms / 3)
+    gossip(idle_gossip.due(*replica, pool, now, decided_at, limits.view_timeout_ms), effects);
   if (now - housekept_at < kHousekeepingMs) return;
   housekept_at = now;
   for (const auto& [hash, code] : pool.expire(now)) effects.push_back(Verdict{hash, code});
@@ -99,7 +107,7 @@ void GroupCore::Parts::gossip_if_due(Effects& effects) {
 // Since when there is something for a leader to propose.
 std::optional<TimeMs> GroupCore::Parts::waiting_since() const {
   if (startup.is_pending()) return std::nullopt;
-  if (const auto oldest = pool.oldest_includable_since()) return oldest;
+  if (const auto due = batch_timer.due_since(pool, now)) return due;
   const auto recovery = recovery_block_due_since();
   return recovery ? recovery : empty_block_due_since();
 }
@@ -267,6 +275,7 @@ void GroupCore::Parts::answer(ordering::Decide& effect, Effects& effects) {
   empty_blocks.decided(number, !block.hashes.empty());
   deciding[number] = summary.header;
   decided_at = now;
+  batch_timer.restart();
   idle_gossip.decided();
   update_stopped_peers(effect.proposal.head);
   sync.on_decided(number);
@@ -372,8 +381,8 @@ bool GroupCore::Parts::seal() {
   const auto& config = replica->config();
   // Under Raft, an entry that followers reject for its time can still be decided after the next election.
   if (!time.is_confirmed && consensus_of(config) == ConsensusKind::raft) return false;
-  const bool must_be_full =
-      replica->undecided_in_flight() || fill.waits(now - decided_at, limits.view_timeout_ms) || is_paced();
+  const bool must_be_full = replica->undecided_in_flight() || fill.waits(now - decided_at, limits.view_timeout_ms) ||
+                            is_paced() || (batch_timer.is_waiting(pool, now) && !handover.is_draining());
   if (must_be_full && !pool.can_seal(*number, config.tx_count_limit)) return false;
   auto sealable = pool.seal(*number, config.tx_count_limit, config.block_gas_limit);
   auto ancestors = replica->undecided_ancestors(replica->tip().value_or(replica->decided().proposal));
@@ -382,6 +391,7 @@ bool GroupCore::Parts::seal() {
   const auto hashes = pool.that_follow(ancestors, std::move(sealable));
   if (hashes.empty()) return seal_empty_block();
   pool.proposed(replica->propose(payload_of(hashes), asked), hashes);
+  batch_timer.restart();
   fill.has_backlog = hashes.size() < config.tx_count_limit && pool.oldest_includable_since();
   return true;
 }

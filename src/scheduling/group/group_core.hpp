@@ -51,6 +51,8 @@ class GroupCore {
   void start(Effects& effects);            // once, before the first step: repeats recorded votes, executes what must be
   void step(const Event& event, Effects& effects);
   void stop(Effects& effects);             // once, after the last step: what the next start should know (a crash does without)
+  // Makes partial blocks wait (batch_timer.hpp). It is limited to half of the time after which the pool expires.
+  void set_batch_timeout(TimeMs timeout_ms);
 
   GroupStatus status() const;
   txpool::Waiting waiting(const std::optional<Address>& sender) const;

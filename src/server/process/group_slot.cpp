@@ -346,7 +346,9 @@ void GroupSlot::handle(Request request, port::ReplyTo<Request> reply) {
       explained(fail(Code::rate_limited, "too many requests are waiting for TiKV; try again later"));
     } else {
       ++group.remote_read_count;
-      group.remote_reads->post([this, &group, request = std::move(request), reply = std::move(explained)]() mutable {
+      group.remote_reads->post([this, &group, request = std::move(request), reply = std::move(explained),
+                                requester = RequesterScope::current()]() mutable {
+        const RequesterScope scope(std::move(requester));
         guard_.use([&](Running&) { group.service.serve(std::move(request), std::move(reply)); });
         --group.remote_read_count;
       });

@@ -359,8 +359,8 @@ Result<std::shared_ptr<const Body>> ProvenChain::body(const Block& block) {
                 block.header.number);
   {
     const std::lock_guard lock(mutex_);
-    for (const auto& [hash, known] : bodies_)
-      if (hash == block.hash) return known;
+    for (const auto& [header, known] : bodies_)
+      if (header->hash == block.hash) return known;
   }
   auto checked = upstreams_.first<Body>([&](Upstream& upstream) -> Result<Body> {
     auto claimed = is_native_ ? fetch_native_body(upstream, block) : fetch_web3_body(upstream, block);
@@ -369,10 +369,20 @@ Result<std::shared_ptr<const Body>> ProvenChain::body(const Block& block) {
   if (!checked) return fail(Code::unreachable, "{}", checked.error().text);  // never not_found: the block is there
   const std::lock_guard lock(mutex_);
   if (bodies_.size() == kBodiesKept) bodies_.pop_front();
-  return bodies_.emplace_back(block.hash, std::make_shared<const Body>(std::move(*checked))).second;
+  return bodies_.emplace_back(std::make_shared<const Block>(block), std::make_shared<const Body>(std::move(*checked)))
+      .second;
+}
+
+std::optional<Included> ProvenChain::find_in_bodies(const Hash& hash) {
+  const std::lock_guard lock(mutex_);
+  for (const auto& [block, body] : bodies_)
+    for (const auto& [tx, receipt] : std::views::zip(body->transactions, body->receipts))
+      if (tx.hash == hash) return Included{block, tx, receipt};
+  return std::nullopt;
 }
 
 Result<Included> ProvenChain::transaction(const Hash& hash) {
+  if (auto known = find_in_bodies(hash)) return std::move(*known);
   using Shown = std::pair<BlockPtr, proof::ProvenTransaction>;
   auto shown = TRY(upstreams_.first<Shown>([&](Upstream& upstream) -> Result<Shown> {
     const auto proof = TRY(fetch_proof(upstream, receipt_subject(hash), kLatest));

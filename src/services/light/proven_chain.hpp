@@ -73,6 +73,7 @@ class ProvenChain {
   Result<BlockPtr> block_by_hash(const Hash& hash);
   Result<Body> fetch_web3_body(Upstream& upstream, const Block& block);
   Result<Body> fetch_native_body(Upstream& upstream, const Block& block);
+  std::optional<Included> find_in_bodies(const Hash& hash);
   void keep(const BlockPtr& block);  // Requires mutex_.
   BlockPtr head();
   Result<void> confirm_head(Upstream& upstream, BlockNumber shown, std::chrono::steady_clock::time_point asked_at);
@@ -93,7 +94,7 @@ class ProvenChain {
   std::chrono::steady_clock::time_point head_verified_at_ = std::chrono::steady_clock::now();
   std::optional<std::chrono::steady_clock::time_point> confirmed_at_;
   std::map<BlockNumber, BlockPtr> headers_;                          // the newest few that were certified
-  std::deque<std::pair<Hash, std::shared_ptr<const Body>>> bodies_;  // the last few that were asked for
+  std::deque<std::pair<BlockPtr, std::shared_ptr<const Body>>> bodies_;  // the last few that were asked for
 };
 
 }  // namespace hanse::light

@@ -136,7 +136,8 @@ bool TrieUpdate::open(BytesView key, const std::uint8_t* hash, Draft& draft) {
   diff_.nodes.push_back({nullptr, rank});
   if (hash == nullptr) return true;
   const Hash wanted = Hash::of({hash, Hash::kSize});
-  for (std::size_t i = 0; i < sources_.size() && !draft.was; ++i) draft.was = advance_to(sources_[i], rank, key, wanted);
+  for (std::size_t i = 0; i < sources_.size() && !draft.was; ++i)
+    draft.was = advance_to(sources_[i], rank, key, wanted);
   if (!draft.was) {
     auto node = trie_.node(key, hash);
     if (!node) {

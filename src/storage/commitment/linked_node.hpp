@@ -47,9 +47,12 @@ class LinkedNode {
   static constexpr std::size_t kLinesMax = 127, kFetchedLinesMax = 32;
 
   unsigned links() const { return links_; }
-  std::size_t index_of(std::size_t x) const { return static_cast<std::size_t>(std::popcount(links() & ((1U << x) - 1))); }
+  std::size_t index_of(std::size_t x) const {
+    return static_cast<std::size_t>(std::popcount(links() & ((1U << x) - 1)));
+  }
   void relink(unsigned next_links) {
-    auto next = next_links == 0 ? nullptr : std::make_unique<LinkedNode[]>(static_cast<std::size_t>(std::popcount(next_links)));
+    auto next =
+        next_links == 0 ? nullptr : std::make_unique<LinkedNode[]>(static_cast<std::size_t>(std::popcount(next_links)));
     for (std::size_t i = 0, left = next_links; left != 0; ++i, left &= left - 1)
       if (const auto x = static_cast<std::size_t>(std::countr_zero(left)); child(x) != nullptr)
         next[i] = std::move(children_[index_of(x)]);

@@ -2,6 +2,8 @@
 // Copyright the Hanse authors
 #include "storage/commitment/list_trie.hpp"
 
+#include <ranges>
+
 #include "base/check.hpp"
 #include "codec/rlp.hpp"
 #include "protocol/ethereum/ethereum_header.hpp"
@@ -12,10 +14,8 @@ namespace {
 
 class ListTrie {
  public:
-  // The nodes on the way to item `proved` are kept.
-  ListTrie(Suite suite, const Messages& items, std::optional<std::size_t> proved) : plan_(suite) {
-    constexpr std::size_t kSingleByteMax = 0x7f;  // index 0 is the key 0x80, so it sorts behind these
-    const std::size_t count = items.ends.size(), zero_at = std::min(count - 1, kSingleByteMax);
+  ListTrie(Suite suite, const Messages& items, bool keeps_nodes) : plan_(suite), keeps_nodes_(keeps_nodes) {
+    const std::size_t count = items.ends.size(), zero_at = place_of_zero(count);
     Bytes key;
     leaves_.reserve(count);
     for (std::size_t place = 0; place < count; ++place) {
@@ -25,20 +25,26 @@ class ListTrie {
       key.clear();
       rlp::put_uint(key, std::uint64_t{index});
       leaves_.push_back({plan_.keep(key), BytesView(items.bytes).subspan(begin, items.ends[index] - begin)});
-      if (index == proved) proved_ = &leaves_.back();
     }
     write(leaves_, 0, root_.bytes.data());
     plan_.run();
   }
 
   const Hash& root() const { return root_; }
-  proof::Nodes nodes() const {
+  proof::Nodes prove(std::size_t index) const {
+    CHECK(index < leaves_.size());
+    const std::size_t zero_at = place_of_zero(leaves_.size());
+    const Leaf* const leaf = &leaves_[index == 0 ? zero_at : index <= zero_at ? index - 1 : index];
     proof::Nodes out;
-    for (auto node = path_.rbegin(); node != path_.rend(); ++node) out.push_back(to_bytes(*node));
+    for (const auto& [below, node] : nodes_ | std::views::reverse)
+      if (leaf >= &below.front() && leaf <= &below.back()) out.push_back(to_bytes(node));
     return out;
   }
 
  private:
+  // Index 0 is the key 0x80, so it sorts behind the other keys of one byte.
+  static std::size_t place_of_zero(std::size_t count) { return std::min<std::size_t>(count - 1, 0x7f); }
+
   struct Leaf {
     BytesView key, value;
     std::uint8_t nibble(std::size_t at) const { return nibble_at(key.data(), at); }
@@ -75,26 +81,26 @@ class ListTrie {
 
   int planned(Leaves below, BytesView node, int height, Hole into) {
     plan_.hash(node, height, into);
-    if (proved_ != nullptr && proved_ >= &below.front() && proved_ <= &below.back()) path_.push_back(node);
+    if (keeps_nodes_) nodes_.emplace_back(below, node);
     return height;
   }
 
   HashPlan plan_;
   std::vector<Leaf> leaves_;  // in the order of their keys
-  const Leaf* proved_ = nullptr;
-  std::vector<BytesView> path_;  // from its leaf up
+  const bool keeps_nodes_;
+  std::vector<std::pair<Leaves, BytesView>> nodes_;  // children first, each with the leaves below it
   Hash root_;
 };
 
 }  // namespace
 
 Hash list_root(Suite suite, const Messages& items) {
-  return items.ends.empty() ? proof::empty_root(suite) : ListTrie(suite, items, {}).root();
+  return items.ends.empty() ? proof::empty_root(suite) : ListTrie(suite, items, false).root();
 }
 
-proof::Nodes list_proof(Suite suite, const Messages& items, std::size_t index) {
-  CHECK(index < items.ends.size());
-  return ListTrie(suite, items, index).nodes();
+ListProver list_prover(Suite suite, const Messages& items) {
+  CHECK(!items.ends.empty());
+  return std::bind_front(&ListTrie::prove, std::make_shared<const ListTrie>(suite, items, true));
 }
 
 Messages transaction_leaves(std::span<const Transaction* const> transactions) {

@@ -4,13 +4,17 @@
 // embedded in another.
 #pragma once
 
+#include <functional>
+
 #include "protocol/block.hpp"
 #include "protocol/proof/trie_nodes.hpp"
 
 namespace hanse::commitment {
 
 Hash list_root(Suite suite, const Messages& items);
-proof::Nodes list_proof(Suite suite, const Messages& items, std::size_t index);
+// Builds the trie once, and returns a function that gives the proof of an item. There must be at least one item.
+using ListProver = std::function<proof::Nodes(std::size_t index)>;
+ListProver list_prover(Suite suite, const Messages& items);
 
 // These encode the leaves of a block's two tries. Each transaction needs a receipt. `all` receives the block's bloom.
 Messages transaction_leaves(std::span<const Transaction* const> transactions);

@@ -103,7 +103,8 @@ struct NodePath {
 
 // Reads a byte of each line. A loop of such loads overlaps their misses, and unlike prefetches they are never dropped.
 inline void load(const Node& node, std::size_t lines) {
-  for (std::size_t i = 0; i < lines; ++i) static_cast<void>(reinterpret_cast<const volatile char*>(&node)[i * kLineBytes]);
+  for (std::size_t i = 0; i < lines; ++i)
+    static_cast<void>(reinterpret_cast<const volatile char*>(&node)[i * kLineBytes]);
 }
 
 // Prefetches a node's first cache lines. Nodes are scattered in memory, so cache misses would otherwise dominate.

@@ -13,12 +13,15 @@ constexpr std::size_t kLocatedLevels = 15;    // Deeper nodes are so rare that t
 // Both hold a few large blocks. More would only spread the working set over more memory.
 constexpr std::size_t kTrailBytesMax = 16u << 20, kSpareBytesMax = 16u << 20;
 constexpr std::size_t kEvictedBytesMax = 32u << 20;  // Readers wait during an eviction.
+constexpr std::size_t kTopBytes = 64;  // An entry of the table of tries takes this much more than a position.
 
 // Includes the position itself, and the allocator's overhead for it.
 std::size_t bytes_of(const LinkedNode& position) { return position.node() ? position.lines() * kLineBytes + 32 : 0; }
 
 // `prefix` is the first eight bytes of a path.
-std::size_t link_of(std::uint64_t prefix, std::size_t level) { return level == 0 ? 0 : prefix >> (64 - 4 * level) & 15; }
+std::size_t link_of(std::uint64_t prefix, std::size_t level) {
+  return level == 0 ? 0 : prefix >> (64 - 4 * level) & 15;
+}
 
 // Moves each position down its path, one level per round, and calls visit(index, position) on the way. The memory of a
 // position is requested one round before it is needed.
@@ -184,6 +187,7 @@ void NodeCache::add(const TrieDiff& diff) {
   const std::lock_guard lock(mutex_);
   ++version_;
   for (const Owner& owner : diff.owners()) {
+    if (!tops_.contains(owner)) nodes_bytes_ += kTopBytes;
     LinkedNode& top = tops_[owner];
     const std::size_t first = replaced.diff->nodes.size();
     for (const auto some : diff.nodes_of(owner) | std::views::chunk(kTogether)) {
@@ -231,6 +235,7 @@ bool NodeCache::preload(std::span<const NodePtr> nodes) {
   if (has_evicted_ || nodes_bytes_ >= nodes_bytes_max_ - nodes_bytes_max_ / 16) return false;
   for (const NodePtr& node : nodes) {
     const NodePath path(node->key());
+    if (!tops_.contains(path.owner)) nodes_bytes_ += kTopBytes;
     LinkedNode* position = &tops_[path.owner];
     for (std::size_t level = 0; level < path.level; ++level) position = &position->add_child(path.link(level));
     if (position->version != 0 || position->node()) continue;
@@ -298,15 +303,17 @@ void NodeCache::evict(std::vector<NodePtr>& evicted) {
     });
   std::size_t excess = nodes_bytes_ - nodes_bytes_max_ + std::min(nodes_bytes_max_ / 8, kEvictedBytesMax), last = 0;
   while (last + 1 < kClassCount && class_bytes[last] < excess) excess -= class_bytes[last++];
-  for (auto& [owner, top] : tops_)
-    prune(top, [&](LinkedNode& position) {
+  auto owners = tops_ | std::views::keys | std::ranges::to<std::vector>();
+  std::ranges::sort(owners);  // The table's order differs between processes, but simulations must be repeatable.
+  for (const Owner& owner : owners)
+    prune(tops_.at(owner), [&](LinkedNode& position) {
       const std::size_t age_class = class_of(position), bytes = bytes_of(position);
       if (bytes == 0 || age_class > last || (age_class == last && excess == 0)) return;
       if (age_class == last) excess -= std::min(excess, bytes);
       nodes_bytes_ -= bytes;
       evicted.push_back(position.exchange(nullptr));
     });
-  erase_if(tops_, [](const auto& top) { return top.second.is_empty(); });
+  nodes_bytes_ -= kTopBytes * erase_if(tops_, [](const auto& top) { return top.second.is_empty(); });
   oldest_ = std::min(oldest_ + last / 2 * versions_per_age, saved_);
   may_evict_ = excess == 0;
   has_evicted_ |= !evicted.empty();

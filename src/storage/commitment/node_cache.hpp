@@ -35,7 +35,8 @@ class NodeCache {
   // The next two functions descend along all paths together, so that their CPU cache misses overlap.
   // Returns the deepest cached node on each path, or null if there is none or it has changed since `version`.
   std::vector<NodePtr> find_deepest(std::span<const LeafPath> paths, Version version) const;
-  // Replaces `nodes` with the newest nodes from `first_level` down along these sorted paths, in the order of a TrieDiff.
+  // Replaces `nodes` with the newest nodes from `first_level` down along these sorted paths, in the order of a
+  // TrieDiff.
   void locate(const Owner& owner, std::span<const std::uint64_t> path_prefixes, std::size_t first_level,
               std::vector<ListedNode>& nodes) const;
   // Returns at least those nodes of a recent version that had not been saved then, or nothing if some are gone.

@@ -157,7 +157,7 @@ TEST(ListTrie, HasTheReferencesRootAndProvesEachItem) {
     const Hash root = list_root(Suite::standard, items);
     ASSERT_EQ(root, reference::root_of(Suite::standard, entries)) << count;
     for (std::size_t i = 0; i < count; i += 1 + count / 40)
-      EXPECT_EQ(proof::value_in(Suite::standard, root, keys[i], list_proof(Suite::standard, items, i)).value(),
+      EXPECT_EQ(proof::value_in(Suite::standard, root, keys[i], list_prover(Suite::standard, items)(i)).value(),
                 entries[reference::nibbles_of(keys[i])]);
   }
 }

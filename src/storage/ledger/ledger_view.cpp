@@ -265,7 +265,8 @@ std::optional<commitment::Trie> LedgerView::pinned_tries() const {
   if (!kept_.trie_root) return std::nullopt;
   auto unsaved = kept_.nodes->unsaved_at(kept_.nodes_version);
   if (!unsaved) return std::nullopt;
-  return commitment::Trie{config_->suite, *kept_.trie_root, stored_nodes(config_->suite, *snapshot_), std::move(*unsaved)};
+  return commitment::Trie{config_->suite, *kept_.trie_root, stored_nodes(config_->suite, *snapshot_),
+                          std::move(*unsaved)};
 }
 
 Result<void> LedgerView::keeps_state_of(BlockNumber number) const {
@@ -286,7 +287,8 @@ Result<void> LedgerView::keeps_state_of(BlockNumber number) const {
 // copied to the faster cache. A slot is copied in one block of eight, which favours those that are read often.
 std::optional<LatestRows::Value> LedgerView::cached(BytesView state_key) const {
   if (auto known = latest_->find(state_key, version_); known || !kept_.trie_root) return known;
-  auto known = std::move(commitment::read_cached(config_->suite, *kept_.nodes, kept_.nodes_version, {&state_key, 1})[0]);
+  auto known =
+      std::move(commitment::read_cached(config_->suite, *kept_.nodes, kept_.nodes_version, {&state_key, 1})[0]);
   if (known && (state::account_in(state_key) || (state_key.back() + version_) % 8 == 0))
     latest_->remember(state_key, *known, version_);
   return known;

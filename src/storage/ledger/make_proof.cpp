@@ -13,6 +13,10 @@
 namespace hanse::ledger {
 namespace {
 
+std::unexpected<Error> receipts_mismatch() {
+  return fail(Code::corrupt, "ledger: a block's transactions and receipts do not match");
+}
+
 constexpr std::size_t kEpochBytesMax = 12u << 20;  // as JSON they are twice as long
 
 Result<void> prove(const commitment::Trie& tries, const state::StateReader&, proof::AccountClaim& claim) {
@@ -103,19 +107,29 @@ Result<void> prove_state(const std::shared_ptr<const LedgerView>& view, BlockNum
   return prove(pinned.tries, *pinned.state, claim);
 }
 
-Result<void> prove_transaction(Suite suite, std::span<const Transaction> transactions,
-                               std::span<const Receipt> receipts, proof::TransactionClaim& claim) {
-  if (transactions.size() != receipts.size() || claim.index >= receipts.size())
-    return fail(Code::corrupt, "ledger: a block's transactions and receipts do not match");
-  if (const std::size_t count = receipts[claim.index].logs.size(); claim.log && *claim.log >= count)
+Result<TransactionTries> TransactionTries::build(Suite suite, std::span<const Transaction> transactions,
+                                                 std::span<const Receipt> receipts) {
+  if (transactions.size() != receipts.size() || receipts.empty()) return receipts_mismatch();
+  TransactionTries tries;
+  std::vector<const Transaction*> ran;
+  for (const auto& [tx, receipt] : std::views::zip(transactions, receipts)) {
+    ran.push_back(&tx);
+    tries.hashes_.push_back(tx.hash);
+    tries.log_counts_.push_back(receipt.logs.size());
+  }
+  Bloom all;
+  tries.transactions_ = commitment::list_prover(suite, commitment::transaction_leaves(ran));
+  tries.receipts_ = commitment::list_prover(suite, commitment::receipt_leaves(ran, receipts, all));
+  return tries;
+}
+
+Result<void> TransactionTries::prove(proof::TransactionClaim& claim) const {
+  if (claim.index >= hashes_.size()) return receipts_mismatch();
+  if (const std::size_t count = log_counts_[claim.index]; claim.log && *claim.log >= count)
     return fail(Code::not_found, "the transaction has {} event(s), numbered from 0, so event {} does not exist", count,
                 *claim.log);
-  std::vector<const Transaction*> ran;
-  ran.reserve(transactions.size());
-  for (const Transaction& tx : transactions) ran.push_back(&tx);
-  claim.nodes = commitment::list_proof(suite, commitment::transaction_leaves(ran), claim.index);
-  if (Bloom all; claim.receipt_nodes)
-    claim.receipt_nodes = commitment::list_proof(suite, commitment::receipt_leaves(ran, receipts, all), claim.index);
+  claim.nodes = transactions_(claim.index);
+  if (claim.receipt_nodes) claim.receipt_nodes = receipts_(claim.index);
   return {};
 }
 

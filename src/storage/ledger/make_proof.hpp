@@ -5,6 +5,7 @@
 #pragma once
 
 #include "protocol/proof/proof.hpp"
+#include "storage/commitment/list_trie.hpp"
 #include "storage/ledger/ledger_view.hpp"
 
 namespace hanse::ledger {
@@ -29,8 +30,21 @@ Result<PinnedState> pin_state(const std::shared_ptr<const LedgerView>& view, Blo
 Result<void> prove_state(const std::shared_ptr<const LedgerView>& view, BlockNumber number, proof::Claim& claim,
                          const std::function<Result<PinnedState>()>& pin);
 
-// Fills in a claim from the block's executed transactions and their receipts.
-Result<void> prove_transaction(Suite suite, std::span<const Transaction> transactions,
-                               std::span<const Receipt> receipts, proof::TransactionClaim& claim);
+// The tries of one block's executed transactions and of their receipts. Several threads may prove at once.
+class TransactionTries {
+ public:
+  static Result<TransactionTries> build(Suite suite, std::span<const Transaction> transactions,
+                                        std::span<const Receipt> receipts);
+
+  bool has_at(std::size_t index, const Hash& transaction) const {
+    return index < hashes_.size() && hashes_[index] == transaction;
+  }
+  Result<void> prove(proof::TransactionClaim& claim) const;  // Fills in the claim's nodes.
+
+ private:
+  std::vector<Hash> hashes_;
+  std::vector<std::size_t> log_counts_;
+  commitment::ListProver transactions_, receipts_;
+};
 
 }  // namespace hanse::ledger

@@ -40,7 +40,8 @@ Result<void> SnapshotWriter::add_state(const state::StateDiff& rows) {
   if (rows.empty()) return {};
   const Suite suite = genesis_.config.suite;
   const Hash root = tries_.root().value_or(proof::empty_root(suite));
-  const auto diff = TRY(commitment::commit({suite, root, stored_nodes(suite, *store_), {}, tries_.cache().get()}, rows));
+  const auto diff =
+      TRY(commitment::commit({suite, root, stored_nodes(suite, *store_), {}, tries_.cache().get()}, rows));
   ledger::add_state(batch_, rows);
   tries_.add_to_first(batch_, number_, *diff);
   return flush();

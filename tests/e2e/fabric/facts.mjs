@@ -30,7 +30,7 @@ const recordFrom = binaries => accept('fabric, facts, recording', { nodes: 2 }, 
   } finally { await Promise.all(nodes.map(node => node.stop())); }
 });
 
-const compareWithRecording = () => acceptChannel('fabric, facts', { orderers: 1, args: ['--no-join'] }, async (chain, descriptor) => {
+const compareWithRecording = () => acceptChannel('fabric, facts', { orderers: 1, args: ['--no-join', '--batch-timeout', '1ms'] }, async (chain, descriptor) => {
   const { gatherFacts, compare, kAreas } = await load('facts/run.mjs');
   const only = option('only', kAreas.join());
   const answers = await gatherFacts(descriptor, { only }), differences = compare(answers, only);

@@ -131,7 +131,7 @@ async function exchangeSnapshots(chain, network, descriptor, running) {
 
 export function run() {
   if (!kBinaries) return skip('fabric, real tools', "pass --fabric-bin DIR, a directory with Fabric's `peer` and `discover`");
-  return acceptChannel('fabric, real tools', { orderers: 1 }, (chain, descriptor) => withProbe(descriptor, { definition: definitionWith() }, async network => {
+  return acceptChannel('fabric, real tools', { orderers: 1, args: ['--batch-timeout', '1ms'] }, (chain, descriptor) => withProbe(descriptor, { definition: definitionWith() }, async network => {
     const running = [];
     try {
       await exchangeSnapshots(chain, network, descriptor, running);

@@ -170,7 +170,7 @@ class SnapshotTest {
   }
 }
 
-export const run = () => acceptChannel('fabric, snapshots', { orderers: 1 }, (chain, descriptor) =>
+export const run = () => acceptChannel('fabric, snapshots', { orderers: 1, args: ['--batch-timeout', '1ms'] }, (chain, descriptor) =>
   withProbe(descriptor, { definition: kDefinition }, async network => {
     const test = new SnapshotTest(chain, network);
     await test.fill();

@@ -140,6 +140,7 @@ void EventNews::tell(const Listener& client, Subscription& one, const std::strin
 }
 
 void EventNews::tell_of_next(FeedDone done) {
+  const RequesterScope nobody(nullptr);  // The query serves all subscribers.
   BlockNumber number;
   bool any;
   {
@@ -174,6 +175,7 @@ void EventNews::lead_on() {
 }
 
 void EventNews::take_step() {
+  const RequesterScope nobody(nullptr);  // One subscriber's step leads to that of the next.
   const SubscriptionPtr one = next_behind();
   if (!one) return;
   if (one->found.empty()) search(one);

@@ -93,7 +93,7 @@ constexpr Method<Group> kMethods[] = {
     {"eth_call", kOwnRead, {{kCall, kBlock, kStateOverrides, kBlockOverrides}}, data, web3::call,
      "Executes a call without changing state", kNotKept | kReverts, true},
     {"eth_estimateGas", kOwnRead, {{kCall, kBlock, kStateOverrides, kBlockOverrides}}, quantity, estimate_gas,
-     "Returns the lowest gas limit at which the call succeeds", kNotKept | kReverts, true},
+     "Returns the lowest gas limit at which the call succeeds, or up to 1.5% more", kNotKept | kReverts, true},
     {"eth_simulateV1", kRead, {{{"simulation", simulation}, kBlock}}, any, simulate,
      "Simulates blocks of calls, each on the state left by the previous one", kNotKept | kTooMuch, true},
     {"eth_createAccessList", kRead, {{kCall, kBlock, kStateOverrides}}, any, create_access_list,

@@ -62,18 +62,17 @@ Result<std::uint64_t> find_lowest_gas(const GroupConfig& config, const CallReque
     return tried.ending == vm::Ending::success;
   };
 
-  // Less than what was used cannot do. More may be needed on the way (refunds, the 63/64 that a call passes on), mostly
-  // little more: so look upwards in growing steps before halving.
-  std::uint64_t too_little = outcome.gas_used - 1;
-  for (std::uint64_t step = 1; too_little + step < enough; step *= 4) {
-    auto succeeds = TRY(try_with(too_little + step));
-    if (succeeds) enough = too_little + step;
+  // The gas used before refunds is a lower bound, and mostly suffices. A call that passes on 63/64 of its gas needs a
+  // little more, so the search goes upwards in growing steps before it halves. Like geth, it stops within 1.5%.
+  std::uint64_t too_little = std::max(outcome.gas_used, outcome.peak_gas) - 1;
+  const std::uint64_t tolerance = std::max<std::uint64_t>(too_little / 200 * 3, 1);
+  for (std::uint64_t step = 1; too_little + step < enough; step = step < tolerance ? tolerance : 2 * step) {
+    if (TRY(try_with(too_little + step))) enough = too_little + step;
     else too_little += step;
   }
-  while (too_little + 1 < enough) {
+  while (too_little + tolerance < enough) {
     const std::uint64_t middle = too_little + (enough - too_little) / 2;
-    auto succeeds = TRY(try_with(middle));
-    (succeeds ? enough : too_little) = middle;
+    (TRY(try_with(middle)) ? enough : too_little) = middle;
   }
   return enough;
 }

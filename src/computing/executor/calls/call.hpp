@@ -63,7 +63,7 @@ Result<CallResult> call(const BlockContext& context, const CallRequest& request,
 // its result could depend on the gas limit.
 std::optional<CallResult> call_briefly(const BlockContext& context, const CallRequest& request,
                                        const state::StateReader& state, vm::Tracer* tracer = nullptr);
-// Returns the lowest gas limit with which the call succeeds as a transaction.
+// Returns a gas limit with which the call succeeds as a transaction. It is at most 1.5% above the lowest one.
 // Errors: execution_reverted, execution_failed.
 Result<std::uint64_t> estimate_gas(const BlockContext& context, const CallRequest& request,
                                    const state::StateReader& state);

@@ -22,6 +22,8 @@ Result<Receipt> Rerun::run(const Transaction& tx, vm::Tracer* tracer) {
   auto receipt = run_told(workspace_, config_, tx, tracer);
   if (!receipt) return receipt;
   workspace_.journal.end_transaction(true);
+  ++transaction_count_;
+  log_count_ += receipt->logs.size();
   return receipt;
 }
 
@@ -36,12 +38,14 @@ Result<std::string> run_transaction(const TraceJob& job, const state::StateReade
   tracing::RunPlace place{
       .block = job.block, .transaction = job.ran[index].hash, .number = job.context.head.number, .index = index};
   const auto tracer = tracing::make_tracer(job.options, {json, budget, place});
-  Rerun rerun(job.context, state);
-  for (std::size_t i = 0; i <= index && budget.allows_time(); ++i) {
+  std::optional<Rerun> own;
+  Rerun& rerun = job.resumed != nullptr ? *job.resumed : own.emplace(job.context, state);
+  for (std::size_t i = rerun.transaction_count(); i <= index && budget.allows_time(); ++i) {
+    place.logs_before = rerun.log_count();
     const auto receipt = rerun.run(job.ran[i], i == index ? tracer.get() : nullptr);
     if (!receipt && !budget.spent()) return pass(receipt);
-    if (receipt) place.logs_before += receipt->logs.size();
   }
+  rerun.forget_tracer();
   return json.take();
 }
 

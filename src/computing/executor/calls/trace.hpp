@@ -18,8 +18,12 @@ class Rerun {
   // the transaction does is told to `tracer`, if there is one.
   Result<Receipt> run(const Transaction& tx, vm::Tracer* tracer = nullptr);
   Result<state::StateDiff> diff() { return workspace_.journal.diff(); }  // what they changed so far
+  void forget_tracer() { workspace_.evm.trace(nullptr); }                // Call it if the run outlives its last tracer.
+  std::size_t transaction_count() const { return transaction_count_; }
+  std::size_t log_count() const { return log_count_; }
 
  private:
+  std::size_t transaction_count_ = 0, log_count_ = 0;
   const GroupConfig& config_;
   Workspace workspace_;
 };
@@ -33,6 +37,7 @@ struct TraceJob {
   std::span<const Transaction> ran = {};
   std::optional<std::size_t> index = {};  // of the one that is shown; none: all of them, in a list
   const CallRequest* call = nullptr;      // instead of transactions
+  Rerun* resumed = nullptr;               // With `index`: a run of this block that has not passed it. It continues.
 };
 // JSON of the tracer. `state`: that of the parent; of a call, where it runs.
 Result<std::string> run(const TraceJob& job, const state::StateReader& state, tracing::TraceBudget& budget);

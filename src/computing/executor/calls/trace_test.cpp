@@ -63,6 +63,24 @@ TEST(Trace, ATransactionHasTheReceiptOfItsBlock) {
   }
 }
 
+TEST(Trace, AResumedRunGivesTheSameTracesAsANewOne) {
+  Chain chain;
+  chain.state.put_code(Suite::standard, kCounter, counter().bytes);
+  std::vector<Transaction> transactions;
+  for (std::uint64_t nonce = 0; nonce < 8; ++nonce) transactions.push_back(chain.web3(kUser, kCounter, nonce));
+  const BlockContext context = chain.context();
+  Rerun resumed(context, chain.state);
+  for (const std::size_t index : {0, 1, 2, 5, 6, 7}) {
+    constexpr std::array kTracers{port::TracerKind::calls, port::TracerKind::instructions, port::TracerKind::prestate};
+    const port::TraceOptions options{.tracer = kTracers.at(index % kTracers.size())};
+    tracing::TraceBudget budget(1 << 20, [] { return false; });
+    const std::string expected = run({context, options, {}, transactions, index}, chain.state, budget).value();
+    EXPECT_EQ(run({context, options, {}, transactions, index, nullptr, &resumed}, chain.state, budget).value(),
+              expected);
+    EXPECT_EQ(resumed.transaction_count(), index + 1);
+  }
+}
+
 TEST(Trace, AnAccessListIsWhatTheCallTouches) {
   Chain chain;
   chain.state.put_code(Suite::standard, kCounter, counter().bytes);
