@@ -37,6 +37,21 @@ std::size_t tail_size(const Child& child) {
 
 unsigned with_bit(unsigned bits, std::size_t x, bool is_set) { return (bits & ~(1u << x)) | unsigned{is_set} << x; }
 
+// Loads the nodes by which undecided blocks, newest first, have replaced the located ones.
+void load_undecided(std::span<const ListedNodes> diffs, ListedNodes located) {
+  std::vector<const Node*> newest(located.size());
+  for (const ListedNodes diff : diffs) {
+    auto next = diff.begin();
+    for (std::size_t i = 0; i < located.size(); ++i) {
+      while (next != diff.end() && next->rank < located[i].rank) ++next;
+      if (newest[i] == nullptr && next != diff.end() && next->rank == located[i].rank) newest[i] = next->node.get();
+    }
+  }
+  std::erase(newest, nullptr);
+  for (const Node* node : newest) load(*node, 1);
+  for (const Node* node : newest) load(*node, node->lines());
+}
+
 // A bucket sort by the first bits of the paths. They are hashes, so a bucket seldom holds two.
 std::vector<std::uint32_t> order_of(std::span<const Hash> paths) {
   const int bits = std::min(static_cast<int>(std::bit_width(paths.size())) + 1, 16);
@@ -155,6 +170,7 @@ void TrieUpdate::locate(std::size_t first_level, Changes changes) {
   for (const LeafChange& change : changes) path_prefixes_.push_back(read_be<std::uint64_t>(change.path.bytes.data()));
   trie_.cache->locate(owner_, path_prefixes_, first_level, located_);
   sources_.back() = located_;
+  if (sources_.size() > 1) load_undecided(std::span(sources_).first(sources_.size() - 1), located_);
 }
 
 const std::uint8_t* TrieUpdate::path_of_leaf(Child& leaf) {
