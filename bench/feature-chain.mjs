@@ -7,7 +7,7 @@ import { execFileSync, spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { Chain, accounts, ethers, freePorts, post, root, rpc, until } from '../tests/e2e/harness/chain.mjs';
+import { Chain, ethers, freePorts, post, root, rpc, until } from '../tests/e2e/harness/chain.mjs';
 import { threadCpuUs, total } from './figures.mjs';
 
 const kWithinMs = 120_000;
@@ -22,6 +22,7 @@ const initCode = (code, constructor = '') => {
   const byte = number => number.toString(16).padStart(2, '0');
   return `0x${constructor}60${byte(code.length / 2)}8060${byte(constructor.length / 2 + 9)}5f395ff3${code}`;
 };
+export const kSender = new ethers.Wallet(ethers.id('features'));
 export const word = number => ethers.toBeHex(number, 32);
 
 // The CPU time of the commands that have ended. The kernel reports hundredths of a second.
@@ -33,7 +34,7 @@ class Sender {
 
   // Returns the hashes and the last receipt. The first nonce is sent last, so that all are in one block.
   async commit(transactions) {
-    const signed = await Promise.all(transactions.map(fields => accounts[9].signTransaction(
+    const signed = await Promise.all(transactions.map(fields => kSender.signTransaction(
       { type: 2, chainId: 20200, nonce: this.nonce++, gasLimit: 100_000, maxFeePerGas: 0, maxPriorityFeePerGas: 0, ...fields })));
     const requests = signed.slice(1).map((raw, id) => ({ jsonrpc: '2.0', id, method: 'eth_sendRawTransaction', params: [raw] }));
     if (requests.length > 0) await post(this.url, JSON.stringify(requests));

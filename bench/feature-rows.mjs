@@ -5,10 +5,8 @@ import assert from 'node:assert/strict';
 import { execFileSync } from 'node:child_process';
 import { mkdtempSync } from 'node:fs';
 import { join } from 'node:path';
-import { accounts, post, rpc } from '../tests/e2e/harness/chain.mjs';
-import { word } from './feature-chain.mjs';
-
-const kRareSender = accounts[9].address;
+import { post, rpc } from '../tests/e2e/harness/chain.mjs';
+import { kSender, word } from './feature-chain.mjs';
 
 async function each(items, request) {
   for (const item of items) assert.notEqual(await request(item), null);
@@ -25,7 +23,7 @@ async function consoleApi(chain, method, parameters) {
 export const kRows = {
   'Logs of one contract, in 5,000 transactions': ({ web3, counter }) =>
     times(10, () => web3('eth_getLogs', { fromBlock: '0x0', address: counter, topics: [word(7)] })),
-  '`trace_filter` for one sender, in 5,000 transactions': ({ web3 }) => web3('trace_filter', { fromBlock: '0x1', fromAddress: [kRareSender], toAddress: [kRareSender] }),
+  '`trace_filter` for one sender, in 5,000 transactions': ({ web3 }) => web3('trace_filter', { fromBlock: '0x1', fromAddress: [kSender.address], toAddress: [kSender.address] }),
   'A full block of 100 transactions': ({ web3, block }) => times(10, () => web3('eth_getBlockByNumber', block, true)),
   'Its receipts together': ({ web3, block }) => times(10, () => web3('eth_getBlockReceipts', block)),
   'Its receipts one by one': ({ web3, hashes }) => each(hashes, hash => web3('eth_getTransactionReceipt', hash)),
