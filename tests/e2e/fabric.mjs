@@ -6,5 +6,5 @@
 import { selectStages } from './harness/stages.mjs';
 
 const stages = ('facts,replay,developer,queries,administrator,abuse,faults,operator,roles,renewal,stored,proofs,console,sm,tokens,standby,'
-  + 'processes,builders,collections,expiry,discovery,snapshots,retention,leaders,outage,real-tools,tls,limits,updates,rollback,rights,interrupted,differential,forks,activation,timeouts,upgrade').split(',');
+  + 'processes,builders,collections,expiry,contention,discovery,snapshots,retention,leaders,outage,real-tools,tls,limits,updates,rollback,rights,interrupted,differential,forks,activation,timeouts,upgrade').split(',');
 for (const stage of selectStages([...stages, 'java-sdk', 'speed'], stages)) await (await import(`./fabric/${stage}.mjs`)).run();

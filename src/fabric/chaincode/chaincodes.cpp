@@ -7,6 +7,7 @@
 
 #include "base/hex.hpp"
 #include "base/text_encoding.hpp"
+#include "fabric/chaincode/package_summary.hpp"
 #include "fabric/chaincode/sample.hpp"
 #include "os/files.hpp"
 #include "os/tcp_ports.hpp"
@@ -121,12 +122,10 @@ Result<void> Chaincodes::build_program(const Package& package, const std::stop_t
 }
 
 Result<Package> Chaincodes::load(const std::string& file) const {
-  const auto bytes = TRY(read_whole_file(file));
-  const auto raw = TRY(open_raw_package(bytes));
-  const std::string output = builder_output_of(raw.package.id);
-  if (std::error_code absent; fs::exists(output, absent)) return read_build_output(raw.package, output);
-  auto opened = TRY(open_package(raw, settings_.variables));
-  return std::move(opened.package);
+  const auto summary = TRY(load_package_summary(file));
+  const std::string output = builder_output_of(summary.id);
+  if (std::error_code absent; fs::exists(output, absent)) return read_build_output(summary.package(), output);
+  return with_definitions(summary.package(), summary.definitions, settings_.variables);
 }
 
 Result<Package> Chaincodes::build_internally(const RawPackage& raw, const std::stop_token& stop) const {
@@ -159,7 +158,7 @@ Result<Package> Chaincodes::build_package(const RawPackage& raw, const std::stop
   return package;
 }
 
-// The package file is written last, so its presence means that the installation is complete.
+// The package file is written after the build, so its presence means that the installation is complete.
 Result<Package> Chaincodes::store(const std::string& bytes, const std::stop_token& stop) const {
   const auto raw = open_raw_package(bytes);
   if (!raw) return within(kCannotParse, raw.error());
@@ -180,6 +179,7 @@ Result<Package> Chaincodes::store(const std::string& bytes, const std::stop_toke
   }
   TRY(write_small_file(path_of(id) + ".sandbox", "", kPublicMode));  // Release 0.4.0 would omit the sandbox otherwise.
   TRY(write_small_file(path_of(id) + ".tar.gz", bytes, kSecretMode));
+  std::ignore = load_package_summary(path_of(id) + ".tar.gz");  // Otherwise the next start saves it.
   return package;
 }
 
@@ -206,8 +206,13 @@ void Chaincodes::install_next() {
 }
 
 Result<std::string> Chaincodes::bytes_of(const std::string& package_id) const {
-  if (packages_.contains(package_id)) return read_whole_file(path_of(package_id) + ".tar.gz");
-  return fail(Code::not_found, "chaincode install package '{:.300}' not found", printable(package_id));
+  if (!packages_.contains(package_id))
+    return fail(Code::not_found, "chaincode install package '{:.300}' not found", printable(package_id));
+  auto bytes = read_whole_file(path_of(package_id) + ".tar.gz");
+  if (bytes && !package_id.ends_with(to_hex(sha256_of({*bytes}))))
+    return fail(Code::corrupt, "the file of package {} is damaged; remove it, restart the node and install it again",
+                package_id);
+  return bytes;
 }
 
 bool Chaincodes::can_run(const std::string& package_id) const {
@@ -316,7 +321,7 @@ void Chaincodes::serve(const GrpcStreamPtr& stream, const std::string& dialled_f
       }
       state->package_id = *package_id;
     }
-    begin_session(state->package_id, state->session = std::make_shared<Session>(context_, stream));
+    begin_session(state->package_id, state->session = std::make_shared<Session>(context_, stream, log_));
   };
   stream->on_end = [this, state, is_dialled = !dialled_for.empty()](const GrpcStatus& status) {
     if (state->package_id.empty()) return;

@@ -10,6 +10,7 @@ namespace hanse::fabric {
 namespace {
 
 constexpr std::size_t kResultsPerBatch = 100, kAnswerBytesMax = 96u << 20, kIteratorsMax = 10'000;
+constexpr std::size_t kQueryBatchMax = 8192;  // Rows that one run of a rich query adds to an iterator.
 
 // A count of 0 is encoded too, because the Node.js shim treats empty metadata as missing.
 struct PageMetadata {
@@ -25,6 +26,20 @@ struct PageMetadata {
 Result<void> check_utf8(std::string_view key) {
   if (is_utf8(key)) return {};
   return fail(Code::bad_encoding, "unmarshal failed: a key must be UTF-8");
+}
+
+constexpr std::size_t kPageRowsMax = 100'000;
+
+bool is_paginated(const Page& page) { return page.size != 0 || !page.bookmark.empty(); }
+
+// One row beyond the limit shows that a page exceeds it.
+std::size_t size_of(const Page& page) {
+  return page.size > 0 ? std::min<std::size_t>(page.size, kPageRowsMax + 1) : kPageRowsMax + 1;
+}
+
+Result<void> check_page(std::size_t row_count, std::size_t bytes) {
+  if (row_count <= kPageRowsMax && bytes <= kAnswerBytesMax) return {};
+  return fail(Code::too_large, "the page exceeds {} results or 96 MiB; use a smaller page size", kPageRowsMax);
 }
 
 std::unexpected<Error> response_too_large() { return fail(Code::too_large, "the response exceeds 96 MiB"); }
@@ -134,8 +149,8 @@ Result<std::string> StateRequests::range(const RangeRequest& request) {
   std::size_t bytes = 0;
   while (auto row = response.results.size() < size_of(*page) ? cursor() : std::nullopt) {
     bytes += row->size();
-    if (bytes > kAnswerBytesMax) return response_too_large();
     response.results.push_back({std::move(*row)});
+    TRY(check_page(response.results.size(), bytes));
   }
   if (scope.is_private()) return encode(response);
   std::string bookmark =
@@ -147,17 +162,35 @@ Result<std::string> StateRequests::range(const RangeRequest& request) {
   return encode(response);
 }
 
-Result<QueryArguments> StateRequests::begin_rich_query(const QueryRequest& request, const Page& page) {
+Result<std::optional<StateRequests::RichQueryStep>> StateRequests::begin_rich_query(ShimType type,
+                                                                                    std::string_view payload) {
+  if (type == ShimType::query_state_next) {
+    const auto found = iterators_.find(decode<KeyRequest>(payload).value_or(KeyRequest()).key);
+    if (found == iterators_.end()) return std::nullopt;
+    const auto& [id, iterator] = *found;
+    if (!iterator.rest || iterator.rows.size() > kResultsPerBatch) return std::nullopt;
+    return RichQueryStep{*iterator.rest, id};
+  }
+  if (type != ShimType::get_query_result) return std::nullopt;
+  TRY(check_iterator_count());
+  const auto request = TRY(decode<QueryRequest>(payload));
+  const auto page = TRY(decode<Page>(request.page));
   const auto scope = TRY(begin_query(request, page));
   QueryArguments arguments{.scope = scope,
                            .query = request.query,
-                           .count_max = size_of(page),
+                           .count_max = is_paginated(page) ? size_of(page) : kResultsPerBatch + 1,
                            .bookmark = page.bookmark,
-                           .reads_as_couchdb = invocation_.reads_as_couchdb};
+                           .reads_as_couchdb = invocation_.reads_as_couchdb,
+                           .part = is_paginated(page) ? QueryPart::page : QueryPart::first_batch};
   if (invocation_.indexes)
     for (const Index& index : *invocation_.indexes)
       if (index.scope.collection == scope.collection) arguments.indexes.push_back(index.definition);
-  return arguments;
+  return RichQueryStep{std::move(arguments), std::to_string(++iterator_count_)};
+}
+
+Result<void> StateRequests::check_iterator_count() const {
+  if (iterators_.size() > kIteratorsMax) return fail(Code::too_large, "more than {} iterators are open", kIteratorsMax);
+  return {};
 }
 
 // A query of a collection records no reads, because its transaction cannot write.
@@ -166,15 +199,28 @@ std::string StateRequests::read_query_row(const Scope& scope, QueryRow row) {
   return encode(KeyValue{scope.chaincode, std::move(row.key), std::move(row.value)});
 }
 
-std::string StateRequests::finish_rich_query(const Scope& scope, const Page& page, QueryResults results) {
-  if (!is_paginated(page))
-    return begin_iterator([this, scope, rows = std::move(results.rows), next = std::size_t{0}]() mutable {
-      return next < rows.size() ? std::optional(read_query_row(scope, std::move(rows[next++]))) : std::nullopt;
-    });
-  QueryResponse response{.id = std::to_string(++iterator_count_),
-                         .page = encode(PageMetadata{results.rows.size(), results.bookmark})};
-  for (QueryRow& row : results.rows) response.results.push_back({read_query_row(scope, std::move(row))});
-  return encode(response);
+Result<std::string> StateRequests::finish_rich_query(RichQueryStep step, QueryResults results) {
+  auto& [arguments, id] = step;
+  if (arguments.part == QueryPart::page) {
+    QueryResponse response{.id = id, .page = encode(PageMetadata{results.rows.size(), results.bookmark})};
+    for (QueryRow& row : results.rows) response.results.push_back({read_query_row(arguments.scope, std::move(row))});
+    std::string encoded = encode(response);
+    TRY(check_page(response.results.size(), encoded.size()));
+    return encoded;
+  }
+  Iterator& iterator = iterators_[id];
+  std::ranges::move(results.rows, std::back_inserter(iterator.rows));
+  iterator.cursor = [this, scope = arguments.scope, &rows = iterator.rows]() -> std::optional<std::string> {
+    if (rows.empty()) return std::nullopt;
+    std::string encoded = read_query_row(scope, std::move(rows.front()));
+    rows.pop_front();
+    return encoded;
+  };
+  arguments.part = QueryPart::later_batch;
+  arguments.bookmark = std::move(results.bookmark);
+  arguments.count_max = std::min(2 * arguments.count_max, kQueryBatchMax);
+  iterator.rest = results.is_complete ? std::nullopt : std::optional(std::move(arguments));
+  return next_results(id);
 }
 
 std::string StateRequests::begin_iterator(Cursor cursor) {
@@ -186,16 +232,11 @@ std::string StateRequests::begin_iterator(Cursor cursor) {
 // One result is read ahead, to know whether there are more. It counts as read, as it does in Fabric.
 std::string StateRequests::next_results(const std::string& id) {
   Iterator& iterator = iterators_.at(id);
-  const auto next = [&]() -> std::optional<std::string> {
-    if (iterator.left == 0) return std::nullopt;
-    --iterator.left;
-    return iterator.cursor();
-  };
   QueryResponse response{.id = id};
   std::size_t bytes = 0;
-  if (!iterator.ahead) iterator.ahead = next();
+  if (!iterator.ahead) iterator.ahead = iterator.cursor();
   for (; iterator.ahead && response.results.size() < kResultsPerBatch && bytes < kAnswerBytesMax / 2;
-       iterator.ahead = next())
+       iterator.ahead = iterator.cursor())
     bytes += response.results.emplace_back(TextValue{std::move(*iterator.ahead)}).text.size();
   response.has_more = iterator.ahead.has_value();
   if (!response.has_more) iterators_.erase(id);
@@ -208,7 +249,7 @@ Result<std::string> StateRequests::answer(ShimType type, std::string_view payloa
     return request ? handle(std::move(*request)) : within("unmarshal failed", request.error());
   };
   const auto nothing_unless = [](const Result<void>& failed) { return failed ? Result<std::string>() : pass(failed); };
-  if (iterators_.size() > kIteratorsMax) return fail(Code::too_large, "more than {} iterators are open", kIteratorsMax);
+  TRY(check_iterator_count());
   switch (type) {
     using enum ShimType;
     case get_state:

@@ -9,6 +9,10 @@
 
 namespace hanse::fabric {
 
+// Receives a successful simulation's encoded read-write set and the height of its view, before anything is distributed
+// or signed. If it returns false, the simulation is discarded.
+using EndorsementGate = std::function<bool(std::string_view results, std::uint64_t height)>;
+
 // Chaincodes that call each other share the proposal, and on one channel the simulation too.
 struct Invocation {
   ChannelState channel;  // Its view is null if the proposal names no channel.
@@ -21,6 +25,7 @@ struct Invocation {
   const std::vector<Index>* indexes = nullptr;  // Points into the installed package, if any. Read it only on the loop.
   bool reads_as_couchdb = false;                // The chaincode gets what a Fabric peer would read from CouchDB.
   RequesterPtr requester = {};                  // Its queries stop once this has left.
+  EndorsementGate gate = {};
 
   const std::string& tx_id() const { return proposal->channel.tx_id; }
 };
@@ -33,8 +38,6 @@ struct Completion {
 // Receives the result of an invocation. The code execution_failed means that the chaincode sent an ERROR message.
 using Completed = std::move_only_function<void(Result<Completion>)>;
 
-inline constexpr std::size_t kQueryResultsMax = 100'000;
-
 // Handles the shim requests that need only the simulation. Each handler returns the payload of the RESPONSE message.
 class StateRequests {
  public:
@@ -42,16 +45,23 @@ class StateRequests {
 
   Result<std::string> answer(ShimType type, std::string_view payload);
 
-  // The caller runs the query off the loop between these two calls. Public rows enter the read set when they are sent.
-  Result<QueryArguments> begin_rich_query(const QueryRequest& request, const Page& page);
-  std::string finish_rich_query(const Scope& scope, const Page& page, QueryResults results);
+  // A query that must run off the loop before a request can be answered. It fills a page, or a batch of an iterator.
+  struct RichQueryStep {
+    QueryArguments arguments;
+    std::string iterator_id;
+  };
+  // Returns the step that a request needs, or nothing if answer() handles the request.
+  Result<std::optional<RichQueryStep>> begin_rich_query(ShimType type, std::string_view payload);
+  // Answers the request. Public rows enter the read set when they are sent.
+  Result<std::string> finish_rich_query(RichQueryStep step, QueryResults results);
 
  private:
   enum class Access : std::uint8_t { hashes, read, write };
   struct Iterator {
     Cursor cursor;
     std::optional<std::string> ahead;
-    std::size_t left = kQueryResultsMax;
+    std::deque<QueryRow> rows;           // Of a rich query.
+    std::optional<QueryArguments> rest;  // Continues that query.
   };
 
   Result<Scope> scope_of(const std::string& collection, Access access);
@@ -61,6 +71,7 @@ class StateRequests {
   Result<Scope> begin_query(const QueryRequest& request, const Page& page);
   std::string read_query_row(const Scope& scope, QueryRow row);
   Result<std::string> range(const RangeRequest& request);
+  Result<void> check_iterator_count() const;
   std::string begin_iterator(Cursor cursor);
   std::string next_results(const std::string& id);
 
@@ -69,11 +80,6 @@ class StateRequests {
   std::size_t iterator_count_ = 0;
   bool has_read_definition_ = false;
 };
-
-inline bool is_paginated(const Page& page) { return page.size != 0 || !page.bookmark.empty(); }
-inline std::size_t size_of(const Page& page) {
-  return page.size > 0 ? std::min<std::size_t>(page.size, kQueryResultsMax) : kQueryResultsMax;
-}
 
 std::string_view name_of(ShimType type);  // Returns the name of a request type, or "" for any other type.
 

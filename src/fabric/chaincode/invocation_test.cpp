@@ -58,6 +58,35 @@ TEST_F(ChaincodeRequests, ReadTheDefinitionWhenTheyUseACollection) {
     }
 }
 
+TEST_F(ChaincodeRequests, IteratorsReturnEveryResult) {
+  constexpr std::size_t kCount = 100'250;
+  Invocation invocation = start(ValidationRules::fabric);
+  const ViewPtr view = commit_changes(invocation.channel.view, [&](LedgerWriter& writer) {
+    for (std::size_t i = 1; i < kCount; ++i) writer.set_public({{"basic"}, std::to_string(i)}, StateRow{{1, 0}, "{}"});
+  });
+  invocation.simulation = std::make_shared<Simulation>(view, "tx");
+  StateRequests requests(invocation);
+  std::size_t scanned_count = 0;
+  const auto send = [&](ShimType type, const std::string& payload) {
+    const auto step = requests.begin_rich_query(type, payload).value();
+    if (!step) return decode<QueryResponse>(requests.answer(type, payload).value()).value();
+    auto results = run_query(*view, step->arguments, [] { return false; }).value();
+    scanned_count += results.scanned_count;
+    return decode<QueryResponse>(requests.finish_rich_query(*step, std::move(results)).value()).value();
+  };
+  const auto count_all = [&](QueryResponse response) {
+    std::size_t count = response.results.size();
+    for (; response.has_more; count += response.results.size())
+      response = send(ShimType::query_state_next, encode(KeyRequest{response.id}));
+    return count;
+  };
+  const QueryResponse first = send(ShimType::get_query_result, encode(QueryRequest{R"({"selector": {}, "skip": 5})"}));
+  EXPECT_EQ(scanned_count, 106U);
+  EXPECT_EQ(count_all(first), kCount - 5);
+  EXPECT_EQ(count_all(send(ShimType::get_state_by_range, encode(RangeRequest()))), kCount);
+  EXPECT_FALSE(requests.answer(ShimType::get_state_by_range, encode(RangeRequest{.page = encode(Page{kCount})})));
+}
+
 TEST_F(ChaincodeRequests, CannotWriteWhatCouchDbPeersReject) {
   for (const Origin origin : {Origin::hanse, Origin::fabric, Origin::fabric_with_couchdb}) {
     const Invocation invocation = start(ValidationRules::fabric, origin);

@@ -2,6 +2,8 @@
 // Copyright the Hanse authors
 #include "fabric/chaincode/session.hpp"
 
+#include <fmt/ranges.h>
+
 #include "base/text_encoding.hpp"
 #include "fabric/ledger/run_query.hpp"
 
@@ -15,7 +17,8 @@ std::unexpected<Error> send_error(std::string_view why) { return fail(Code::unre
 
 }  // namespace
 
-Session::Session(const SessionContext& context, GrpcStreamPtr stream) : context_(context), stream_(std::move(stream)) {
+Session::Session(const SessionContext& context, GrpcStreamPtr stream, Log log)
+    : context_(context), stream_(std::move(stream)), log_(std::move(log)) {
   stream_->send(encode(ShimMessage{ShimType::registered}));
   stream_->send(encode(ShimMessage{ShimType::ready, encode(ShimAbilities{true, kBatchMax, true, kBatchMax})}));
 }
@@ -55,9 +58,11 @@ void Session::on_message(ShimMessage message) {
   if (message.type == ShimType::keepalive || (running && running->is_waiting)) return;
   if (name_of(message.type).empty() || stream_->queued_bytes() > kUnreadBytesMax) return stream_->cancel();
   if (!running) return reply(key, message.type, fail(Code::not_found, "no ledger context"));
-  if (message.type == ShimType::get_query_result) return query(key, running, message.payload);
   if (message.type == ShimType::invoke_chaincode) return call_other(key, running, message.payload);
-  reply(key, message.type, running->requests.answer(message.type, message.payload));
+  auto step = running->requests.begin_rich_query(message.type, message.payload);
+  if (!step) reply(key, message.type, pass(step));
+  else if (*step) query(key, running, message.type, std::move(**step));
+  else reply(key, message.type, running->requests.answer(message.type, message.payload));
 }
 
 void Session::reply(const Key& key, ShimType request, Result<std::string> answer) {
@@ -79,33 +84,41 @@ std::move_only_function<void(Result<std::string>)> Session::reply_later(const Ke
 
 // A rich query may scan the whole state, so it runs off the loop. Each creator gets turns for each chaincode. The job
 // must not be dropped, because the chaincode waits for its response.
-void Session::query(const Key& key, const RunningPtr& running, std::string_view payload) {
-  auto reply = reply_later(key, running, ShimType::get_query_result);
-  const auto request = decode<QueryRequest>(payload);
-  const auto page = request ? decode<Page>(request->page) : pass(request);
-  auto arguments = page ? running->requests.begin_rich_query(*request, *page) : pass(page);
-  if (!arguments) {
-    reply(pass(arguments));
-    return;
-  }
+void Session::query(const Key& key, const RunningPtr& running, ShimType type, StateRequests::RichQueryStep step) {
   const Invocation& call = running->invocation;
-  context_.queries.post_in_turn(call.chaincode + "/" + call.proposal->signer.creator,
-                                [&context = context_, running = running, view = running->invocation.simulation->view(),
-                                 page = *page, arguments = std::move(*arguments), reply = std::move(reply)]() mutable {
-                                  const auto is_late = [&] {
-                                    const RequesterPtr& requester = running->invocation.requester;
-                                    return context.stop.stop_requested() ||
-                                           context.runtime.steady_ms() > running->deadline_ms ||
-                                           (requester && requester->has_left());
-                                  };
-                                  auto found = run_query(*view, arguments, is_late);
-                                  context.loop.post([running = std::move(running), scope = arguments.scope, page,
-                                                     found = std::move(found), reply = std::move(reply)]() mutable {
-                                    if (found)
-                                      reply(running->requests.finish_rich_query(scope, page, std::move(*found)));
-                                    else reply(pass(found));
-                                  });
-                                });
+  auto job = [this, &context = context_, running = running, view = call.simulation->view(), step = std::move(step),
+              reply = reply_later(key, running, type)]() mutable {
+    const auto is_late = [&] {
+      const RequesterPtr& requester = running->invocation.requester;
+      return context.stop.stop_requested() || context.runtime.steady_ms() > running->deadline_ms ||
+             (requester && requester->has_left());
+    };
+    auto found = run_query(*view, step.arguments, is_late);
+    // `reply` keeps the session alive.
+    context.loop.post([this, running = std::move(running), step = std::move(step), found = std::move(found),
+                       reply = std::move(reply)]() mutable {
+      if (found) report_missing_index(step.arguments.scope, *found);
+      if (found) reply(running->requests.finish_rich_query(std::move(step), std::move(*found)));
+      else reply(pass(found));
+    });
+  };
+  context_.queries.post_in_turn(call.chaincode + "/" + call.proposal->signer.creator, std::move(job));
+}
+
+// Logs each missing index once. The query's values stay out of the log, because they can be private.
+void Session::report_missing_index(const Scope& scope, const QueryResults& results) {
+  constexpr std::size_t kReportsMax = 100, kFieldsBytesMax = 500;
+  if (!results.missing_index || reported_indexes_.size() >= kReportsMax) return;
+  const std::string fields = fmt::format("\"{}\"", fmt::join(*results.missing_index, "\",\""));
+  const std::string advice =
+      results.missing_index->empty()
+          ? "no index can serve its conditions"
+          : fmt::format(R"(add {{"index":{{"fields":[{}]}}}} to the package, under META-INF/statedb/couchdb/{}indexes)",
+                        printable(fields.substr(0, kFieldsBytesMax)),
+                        scope.is_private() ? "collections/" + printable(scope.collection) + "/" : "");
+  if (reported_indexes_.insert(advice).second)
+    log_.warn("a rich query of chaincode {} scanned {} documents without a matching index; {}", scope.chaincode,
+              results.scanned_count, advice);
 }
 
 void Session::call_other(const Key& key, const RunningPtr& running, std::string_view payload) {

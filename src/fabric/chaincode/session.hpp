@@ -24,7 +24,7 @@ struct SessionContext {
 
 class Session : public std::enable_shared_from_this<Session> {
  public:
-  Session(const SessionContext& context, GrpcStreamPtr stream);  // Confirms the registration to the chaincode.
+  Session(const SessionContext& context, GrpcStreamPtr stream, Log log);  // Confirms the registration to the chaincode.
 
   bool is_open() const { return stream_->is_open(); }
   bool is_idle() const { return running_.empty(); }
@@ -49,11 +49,14 @@ class Session : public std::enable_shared_from_this<Session> {
   void reply(const Key& key, ShimType request, Result<std::string> answer);
   std::move_only_function<void(Result<std::string>)> reply_later(const Key& key, const RunningPtr& running,
                                                                  ShimType request);
-  void query(const Key& key, const RunningPtr& running, std::string_view payload);
+  void query(const Key& key, const RunningPtr& running, ShimType type, StateRequests::RichQueryStep step);
+  void report_missing_index(const Scope& scope, const QueryResults& results);
   void call_other(const Key& key, const RunningPtr& running, std::string_view payload);
 
   const SessionContext& context_;
   const GrpcStreamPtr stream_;
+  const Log log_;
+  std::set<std::string> reported_indexes_;
   std::unordered_map<Key, RunningPtr, boost::hash<Key>> running_;
 };
 

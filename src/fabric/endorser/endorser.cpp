@@ -9,7 +9,7 @@
 namespace hanse::fabric {
 namespace {
 
-constexpr std::size_t kRunningMax = 10'000;
+constexpr std::size_t kRunningMax = 10'000, kAddressBytesMax = 300;
 
 ProposalResponse failure(std::string message) { return {.response = {kFailed, std::move(message)}}; }
 
@@ -116,6 +116,7 @@ bool is_endorsed_write(const Result<ProposalResponse>& response) {
 
 GrpcCode grpc_code_of(Code code) {
   if (code == Code::not_current) return GrpcCode::unavailable;
+  if (code == Code::in_use) return GrpcCode::aborted;
   return code == Code::rate_limited ? GrpcCode::resource_exhausted : GrpcCode::unknown;
 }
 
@@ -124,7 +125,13 @@ GrpcCode grpc_code_of(Code code) {
 Endorser::Endorser(Peer& peer)
     : peer_(peer),
       received_(peer.context().service.metrics.counter("endorser_proposals_received",
-                                                       "Proposals received by this Fabric peer.")) {}
+                                                       "Proposals received by this Fabric peer.")),
+      failures_(peer.context().service.metrics.counter(
+          "endorser_endorsement_failures",
+          "Proposals that this Fabric peer or their chaincode has failed or rejected.")),
+      duration_(peer.context().service.metrics.histogram(
+          "endorser_proposal_duration", "Seconds from the receipt of a proposal to this Fabric peer's response.",
+          kSecondsBounds)) {}
 
 net::GrpcMethods Endorser::methods() {
   return {{kProcessProposal, with_decoded<SignedProposal>([this](const GrpcStreamPtr& stream, SignedProposal proposal) {
@@ -138,20 +145,37 @@ net::GrpcMethods Endorser::methods() {
 void Endorser::serve(const GrpcStreamPtr& stream, ProposalAtHeight request) {
   auto opened = open_proposal(std::move(request.proposal));
   if (!opened) return stream->finish({GrpcCode::unknown, opened.error().text});
+  EndorsementGate gate;
+  if (PeerChannel* channel = peer_.find(opened->channel.channel_id); channel != nullptr && !request.gateway.empty())
+    gate = [channel, contender = contender_of(*opened, request.ticket, request.gateway.substr(0, kAddressBytesMax))](
+               std::string_view results, std::uint64_t) {
+      return channel->contention().admit(contender, results, channel->height()) != Contention::Verdict::blocked;
+    };
   process(
       std::make_shared<const OpenedProposal>(std::move(*opened)), request.height, request.only_evaluates,
       [stream](const Result<ProposalResponse>& response) {
         if (response) net::answer(*stream, encode(*response));
         else stream->finish({grpc_code_of(response.error().code), response.error().text});
       },
-      stream->requester());
+      stream->requester(), std::move(gate));
+}
+
+Endorser::Endorsed Endorser::with_metrics(Endorsed then) {
+  received_.add();
+  return [this, began = std::chrono::steady_clock::now(),
+          then = std::move(then)](Result<ProposalResponse> response) mutable {
+    duration_.observe(std::chrono::duration<double>(std::chrono::steady_clock::now() - began).count());
+    if (response ? response->response.status >= kErrorThreshold : response.error().code != Code::in_use)
+      failures_.add();
+    then(std::move(response));
+  };
 }
 
 void Endorser::process(const ProposalPtr& proposal, std::uint64_t height, bool only_evaluates, Endorsed then,
-                       RequesterPtr requester) {
+                       RequesterPtr requester, EndorsementGate gate) {
   const ServiceContext& service = peer_.context().service;
   const std::string& channel_id = proposal->channel.channel_id;
-  received_.add();
+  then = with_metrics(std::move(then));
   PeerChannel* const channel = peer_.find(channel_id);
   const ConfigPtr config = channel ? channel->config() : nullptr;
   const MspSet& msps = config ? *config->msps : peer_.own_msp();
@@ -180,11 +204,13 @@ void Endorser::process(const ProposalPtr& proposal, std::uint64_t height, bool o
   service.signatures.check(
       msps, proposal->signer.creator, {sent.proposal}, sent.signature,
       [this, proposal, channel, config, &msps, height, only_evaluates, name = std::move(*name),
-       requester = std::move(requester), then = std::move(counted)](const IdentityPtr& creator) mutable {
+       requester = std::move(requester), gate = std::move(gate),
+       then = std::move(counted)](const IdentityPtr& creator) mutable {
         if (const auto good = check_creator(*proposal, msps, creator, peer_.context().service); !good)
           return then(pass(good));
         Invocation invocation{{}, nullptr, proposal, creator, std::move(name), *proposal->spec->input};
         invocation.requester = std::move(requester);
+        invocation.gate = std::move(gate);
         if (!channel) return run(std::move(invocation), std::move(then));
         channel->when_current(height, [this, channel, only_evaluates, invocation = std::move(invocation),
                                        then = std::move(then)]() mutable {
@@ -202,7 +228,8 @@ void Endorser::simulate(PeerChannel& channel, Invocation invocation, bool only_e
   if (const auto current = channel.check_current(); !current)
     then = [this, &channel, invocation, only_evaluates, stale = current.error(), was_starting = channel.is_starting(),
             reply = std::move(then)](Result<ProposalResponse> response) mutable {
-      if (reads_latest_state(invocation) && (only_evaluates || !is_endorsed_write(response)))
+      const bool is_discarded = !response && response.error().code == Code::in_use;
+      if (!is_discarded && reads_latest_state(invocation) && (only_evaluates || !is_endorsed_write(response)))
         response = std::unexpected(stale);
       if (response || response.error().code != Code::not_current || !was_starting) {
         reply(std::move(response));
@@ -224,6 +251,7 @@ void Endorser::run(Invocation invocation, Endorsed then) {
                       printable(invocation.chaincode), invocation.proposal->channel.channel_id, package.error().text)));
   Invocation own{invocation.channel, invocation.simulation, invocation.proposal, invocation.creator,
                  invocation.chaincode};
+  own.gate = std::move(invocation.gate);
   invoke(std::move(invocation),
          [this, own = std::move(own), then = std::move(then)](Result<Completion> completion) mutable {
            if (completion) return endorse(own, std::move(*completion), std::move(then));
@@ -303,6 +331,11 @@ void Endorser::endorse(const Invocation& invocation, Completion completion, Endo
   const std::int32_t status = completion.response.status;
   ProposalResponse response{.response = std::move(completion.response)};
   if (status < kFailed && (status >= kErrorThreshold || !invocation.simulation)) return then(std::move(response));
+  if (status < kErrorThreshold && invocation.gate &&
+      !invocation.gate(simulated->results, invocation.channel.view->head.height)) {
+    then(fail(Code::in_use, "the proposal conflicts with another transaction"));
+    return;
+  }
   const bool is_system = is_system_chaincode(invocation.chaincode);
   const ChaincodeId id{
       "", invocation.chaincode,

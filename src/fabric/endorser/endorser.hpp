@@ -13,14 +13,18 @@ namespace hanse::fabric {
 inline constexpr const char* kEndorseAtHeight = "/hanse.Peer/Endorse";
 
 // A gateway's request to another peer. That peer waits briefly until it reaches `height`, so that both peers simulate
-// on the same state.
+// on the same state. If `gateway` is set, the peer answers ABORTED while the proposal conflicts with another there.
 struct ProposalAtHeight {
   SignedProposal proposal;
   std::uint64_t height = 0;
   bool only_evaluates = false;
+  std::string gateway;
+  std::uint64_t ticket = 0;  // See Contender.
   static void fields(auto& self, auto&& field) {
     field(1, self.proposal), field(2, self.height);
     field(3, self.only_evaluates);
+    field(4, self.gateway);
+    field(5, self.ticket);
   }
 };
 
@@ -36,14 +40,16 @@ class Endorser {
 
   net::GrpcMethods methods();
   std::size_t running_count() const { return running_count_; }
-  // Waits briefly for `height`, then simulates and signs. May call `then` before it returns.
+  // Waits briefly for `height`, then simulates and signs. May call `then` before it returns. The error is in_use if the
+  // gate has discarded the simulation.
   void process(const ProposalPtr& proposal, std::uint64_t height, bool only_evaluates, Endorsed then,
-               RequesterPtr requester = nullptr);
+               RequesterPtr requester = nullptr, EndorsementGate gate = {});
   // Runs a call from one chaincode to `target`, which is "name" or "name/channel".
   void invoke_for(const Invocation& caller, const std::string& target, ChaincodeInput input, Completed completed);
 
  private:
   void serve(const GrpcStreamPtr& stream, ProposalAtHeight request);
+  Endorsed with_metrics(Endorsed then);
   void simulate(PeerChannel& channel, Invocation invocation, bool only_evaluates, Endorsed then);
   void run(Invocation invocation, Endorsed then);
   void invoke(Invocation invocation, Completed completed);
@@ -52,6 +58,8 @@ class Endorser {
 
   Peer& peer_;
   Counter& received_;
+  Counter& failures_;
+  Histogram& duration_;
   std::size_t running_count_ = 0;
 };
 

@@ -8,6 +8,18 @@
 namespace hanse::fabric {
 namespace {
 
+// A payload without its data, which can be large.
+struct PayloadHeader {
+  Header header;
+  static void fields(auto& self, auto&& field) { field(1, self.header); }
+};
+
+// Returns the ID under which the envelope will appear in a block. The request's own ID need not be that one.
+std::string claimed_tx_id(const Envelope& envelope) {
+  const Header header = decode<PayloadHeader>(envelope.payload).value_or(PayloadHeader()).header;
+  return decode<ChannelHeader>(header.channel_header).value_or(ChannelHeader()).tx_id;
+}
+
 // Streams the events of valid transactions, starting after the client's checkpoint.
 struct EventFeed {
   bool send_next() {
@@ -56,6 +68,7 @@ struct Gateway::Submission {
   GrpcStreamPtr stream;
   Envelope envelope;
   ConfigPtr config;
+  std::string tx_id;
   std::vector<ErrorDetail> left;  // orderers that have not been tried
   std::vector<ErrorDetail> details;
   std::size_t lacking = 1;  // The number of orderers that must still accept the envelope.
@@ -79,13 +92,15 @@ void Gateway::submit(const GrpcStreamPtr& stream, SubmitRequest request) {
   if (!request.transaction) return stream->finish({GrpcCode::invalid_argument, "a prepared transaction is required"});
   if (request.transaction->signature.empty())
     return stream->finish({GrpcCode::invalid_argument, "prepared transaction must be signed"});
-  const PeerChannel* channel = peer_.find(request.channel_id);
+  PeerChannel* channel = peer_.find(request.channel_id);
   if (!channel)
     return stream->finish({GrpcCode::failed_precondition,
                            fmt::format("failed to get config for channel [{:.300}]: this peer has not joined it",
                                        printable(request.channel_id))});
   const auto submission =
       std::make_shared<Submission>(Submission{stream, std::move(*request.transaction), channel->config()});
+  submission->tx_id = claimed_tx_id(submission->envelope);
+  channel->contention().on_submitted(submission->tx_id);
   const ChannelConfig& config = *submission->config;
   auto& left = submission->left;
   for (const Organisation& one : config.orderers)
@@ -102,9 +117,9 @@ void Gateway::submit(const GrpcStreamPtr& stream, SubmitRequest request) {
 void Gateway::submit_to_next(const std::shared_ptr<Submission>& submission) {
   if (submission->left.empty() && --submission->running > 0) return;
   if (submission->left.empty())
-    return submission->stream->finish(error_status(GrpcCode::unavailable,
-                                                   "no orderers could successfully process transaction",
-                                                   submission->details, submission->stream->status_bytes_max()));
+    return fail_submission(*submission,
+                           error_status(GrpcCode::unavailable, "no orderers could successfully process transaction",
+                                        submission->details, submission->stream->status_bytes_max()));
   ErrorDetail orderer = std::move(submission->left.back());
   submission->left.pop_back();
   const bool is_own = orderer.address.empty();
@@ -116,7 +131,7 @@ void Gateway::submit_to_next(const std::shared_ptr<Submission>& submission) {
     const bool is_rejection = response.status >= Status::bad_request && response.status < Status::internal_server_error;
     const bool is_last = submission->left.empty() && submission->running == 1;
     if (is_rejection && (is_own || submission->config->consensus == ConsensusKind::raft || is_last))
-      return submission->stream->finish({GrpcCode::aborted, orderer.message});
+      return fail_submission(*submission, {GrpcCode::aborted, orderer.message});
     if (response.status != Status::success && !is_own) submission->details.push_back(std::move(orderer));
     submit_to_next(submission);
   };
@@ -125,6 +140,11 @@ void Gateway::submit_to_next(const std::shared_ptr<Submission>& submission) {
       peer_.context().dialer.client(orderer.address, submission->config->tls_authorities(submission->config->orderers));
   if (client) broadcast_to(**client, submission->envelope, std::move(then));
   else then({Status::service_unavailable, client.error().text});
+}
+
+void Gateway::fail_submission(const Submission& submission, GrpcStatus status) {
+  peer_.find(submission.config->id)->contention().on_finished(submission.tx_id);
+  submission.stream->finish(std::move(status));
 }
 
 void Gateway::authorise(const GrpcStreamPtr& stream, const SignedRequest& request, const std::string& channel_id,

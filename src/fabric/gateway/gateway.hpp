@@ -26,6 +26,7 @@ class Gateway {
   // Defined in gateway.cpp.
   void submit(const GrpcStreamPtr& stream, SubmitRequest request);
   void submit_to_next(const std::shared_ptr<Submission>& submission);
+  void fail_submission(const Submission& submission, GrpcStatus status);
   void commit_status(const GrpcStreamPtr& stream, const SignedRequest& request);
   void chaincode_events(const GrpcStreamPtr& stream, const SignedRequest& request);
   void authorise(const GrpcStreamPtr& stream, const SignedRequest& request, const std::string& channel_id,
@@ -35,6 +36,7 @@ class Gateway {
   Endorser& endorser_;
   const Broadcast to_own_orderer_;
   std::size_t rotation_ = 0;  // Spreads requests over peers and orderers.
+  std::uint64_t last_ticket_ = 0;
 };
 
 }  // namespace hanse::fabric

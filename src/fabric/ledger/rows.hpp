@@ -67,6 +67,7 @@ struct TxOutcome {
   std::vector<std::string> endorsers;
   std::optional<ChaincodeEvent> event;
   std::int64_t time_s = 0;
+  std::string conflict;  // Describes the key of a read conflict. It is not stored.
   static void fields(auto& self, auto&& field) {
     field(1, self.tx_id), field(2, self.type), field(3, self.code), field(4, self.reason), field(5, self.chaincode);
     field(6, self.function), field(7, self.creator), field(8, self.endorsers), field(9, self.event);

@@ -6,42 +6,57 @@
 
 #include "base/hex.hpp"
 #include "fabric/query/couchdb_value.hpp"
-#include "fabric/query/plan.hpp"
+#include "fabric/query/covering.hpp"
 #include "fabric/wire/envelopes.hpp"
 
 namespace hanse::fabric {
 namespace {
 
 constexpr std::size_t kResultBytesMax = 256u << 20;
+constexpr std::size_t kSortedBatchSize = 100'000;  // Each such batch repeats the scan.
 constexpr const char* kNoBookmark = "nil";
 
 // The database keys that a query reads.
 struct Source {
   std::string prefix;
-  ScanRange range;
+  std::vector<ScanRange> ranges;
   bool is_index = false;
   bool has_positions = false;  // a key without the prefix is the position of its row
+
+  bool is_unbounded() const { return ranges.size() == 1 && ranges.front().is_unbounded(); }
 };
 
 // A position is a byte string that orders the rows of the result. A bookmark names the order, and then a position.
 class QueryRun {
  public:
-  QueryRun(const LedgerView& view, const QueryArguments& arguments, const RichQuery& query)
+  QueryRun(const LedgerView& view, const QueryArguments& arguments, const RichQuery& query,
+           const std::function<bool()>& is_cancelled)
       : view_(view),
         arguments_(arguments),
         query_(query),
+        is_cancelled_(is_cancelled),
         plan_(plan_query(query, arguments.indexes)),
+        covering_(query.selector),
         values_(values_prefix(arguments.scope)),
+        skip_count_(arguments.part == QueryPart::later_batch ? 0 : query.skip),
+        count_max_(arguments.count_max),
         reader_(view) {}
 
-  Result<QueryResults> run(const std::function<bool()>& is_cancelled) && {
+  Result<QueryResults> run() && {
     TRY(read_bookmark());
     if (plan_.index) indexer_ = TRY(Indexer::compile(*plan_.index));
-    scan(choose_source(), is_cancelled);
+    const Source source = planned_source();
+    if (!source.has_positions && arguments_.part != QueryPart::page)
+      count_max_ = std::max(count_max_, kSortedBatchSize);
+    scan(source, other_sources(source));
     add_sorted_rows();
     TRY(reader_.status());
     TRY(status_);
     results_.bookmark = last_position_ ? to_hex(as_bytes(order_id() + *last_position_)) : kNoBookmark;
+    results_.is_complete = results_.rows.size() < count_max_;
+    if (plan_.needs_sorting || (!plan_.index && source.is_unbounded() && !covering_.split_among(arguments_.indexes)))
+      results_.missing_index =
+          covering_.suggest_index(plan_.needs_sorting ? query_.sort : FieldNames(), arguments_.indexes);
     return std::move(results_);
   }
 
@@ -67,44 +82,99 @@ class QueryRun {
     return {};
   }
 
-  Source choose_source() const {
-    if (!plan_.index && !plan_.range.is_unbounded()) return {values_, plan_.range, false, !plan_.needs_sorting};
-    Source source{values_, {}, false, !plan_.index && !plan_.needs_sorting};
+  // Returns the key prefix of an index whose entries this query can use, or nothing.
+  std::optional<std::string> prefix_of(const Index& index) const {
     const std::string collation = arguments_.reads_as_couchdb ? couchdb_collation() : collation_version();
-    const std::string planned_id =
-        plan_.index ? index_id({.scope = arguments_.scope, .definition = *plan_.index, .collation = collation}) : "";
-    for (const Index& index : view_.indexes) {
-      if (!index.is_ready || index.scope != arguments_.scope || index.collation != collation) continue;
-      const std::string id = index_id(index);
-      if (id == planned_id) return {row_key(RowTag::index_entry, id), plan_.range, true, !plan_.needs_sorting};
-      // Another index, such as one from an earlier package, can still avoid a full scan.
-      if (ScanRange range = covering_range(query_.selector, index.definition); !range.is_unbounded())
-        source = {row_key(RowTag::index_entry, id), std::move(range), true, false};
-    }
-    return source;
+    if (!index.is_ready || index.scope != arguments_.scope || index.collation != collation) return std::nullopt;
+    return row_key(RowTag::index_entry, index_id(index));
   }
 
-  void scan(const Source& source, const std::function<bool()>& is_cancelled) {
-    std::string first = source.prefix + source.range.first;
-    std::string end = source.range.end ? source.prefix + *source.range.end : end_of(source.prefix);
-    if (source.has_positions && last_position_) {
-      if (query_.is_descending) end = std::min(end, source.prefix + *last_position_);
-      else first = std::max(first, source.prefix + *last_position_ + '\0');
+  Source planned_source() const {
+    if (!plan_.index) return {values_, covering_.key_ranges(plan_.range), false, !plan_.needs_sorting};
+    for (const Index& index : view_.indexes) {
+      if (index.definition.field_names != plan_.index->field_names || index.definition.filter != plan_.index->filter)
+        continue;
+      if (const auto prefix = prefix_of(index))
+        return {*prefix, covering_.entry_ranges(plan_.index->field_names, plan_.range), true, !plan_.needs_sorting};
     }
-    reader_.scan(first, end, [&](std::string_view database_key, std::string_view value) {
-      ++results_.scanned_count;
-      std::string key(source.is_index ? value : database_key.substr(source.prefix.size()));
-      auto row = source.is_index ? reader_.row<StateRow>(values_ + key) : reader_.decoded<StateRow>(value);
-      auto position = row ? position_of(key, row->value) : std::nullopt;
-      if (row && position && is_ahead(*position)) {
-        // The store scans only forwards.
-        if (source.has_positions && !query_.is_descending)
-          add_row(std::move(*position), std::move(key), std::move(*row));
-        else keep_for_sorting(std::move(*position), std::move(key));
+    return {values_, covering_.key_ranges({})};
+  }
+
+  // Returns ranges of built indexes, including those of earlier packages, that together contain every match.
+  std::vector<Source> other_sources(const Source& planned) const {
+    std::vector<IndexDefinition> definitions;
+    std::vector<Source> sources;
+    for (const Index& index : view_.indexes) {
+      auto prefix = prefix_of(index);
+      if (!prefix || *prefix == planned.prefix) continue;
+      definitions.push_back(index.definition);
+      sources.push_back({std::move(*prefix), {}, true});
+    }
+    auto ranges = covering_.split_among(definitions);
+    if (!ranges) return {};
+    for (std::size_t i = 0; i < sources.size(); ++i) sources[i].ranges = std::move((*ranges)[i]);
+    return sources;
+  }
+
+  RowCursor open(const Source& source) {
+    const bool is_descending = source.has_positions && query_.is_descending;
+    std::vector<RowCursor::Range> ranges;
+    for (const auto& [first, end] : source.ranges) {
+      RowCursor::Range range{source.prefix + first, end ? source.prefix + *end : end_of(source.prefix)};
+      if (source.has_positions && last_position_) {
+        if (is_descending) range.end = std::min(range.end, source.prefix + *last_position_);
+        else range.first = std::max(range.first, source.prefix + *last_position_ + '\0');
       }
-      if (is_cancelled()) status_ = fail(Code::timeout, "the query timed out");
-      return status_ && results_.rows.size() < arguments_.count_max;
-    });
+      ranges.push_back(std::move(range));
+    }
+    return {reader_, std::move(ranges), is_descending};
+  }
+
+  // The planned source is cheaper if matches are frequent, because its scan ends when the page is full. The others are
+  // cheaper if matches are rare. Trying both with a growing budget costs a constant multiple of the cheaper one.
+  void scan(const Source& planned, const std::vector<Source>& others) {
+    RowCursor cursor = open(planned);
+    std::size_t budget = 4 * std::min(count_max_, kSortedBatchSize);
+    if (planned.is_unbounded() && scan_if_small(others, budget)) return;
+    while (!scan_part(planned, cursor, budget) && !scan_if_small(others, budget))
+      budget = std::min(4 * budget, kResultBytesMax);
+  }
+
+  // Examines up to `budget` rows. Returns true if the scan has ended.
+  bool scan_part(const Source& source, RowCursor& cursor, std::size_t budget) {
+    for (; budget > 0; --budget) {
+      auto entry = status_ && results_.rows.size() < count_max_ ? cursor.next() : std::nullopt;
+      if (!entry) return true;
+      auto& [database_key, value] = *entry;
+      if (source.is_index) examine(value, reader_.row<StateRow>(values_ + value), source.has_positions);
+      else examine(database_key.substr(values_.size()), reader_.decoded<StateRow>(value), source.has_positions);
+    }
+    return false;
+  }
+
+  // Examines all rows of the sources and returns true, unless there are no sources or more than `budget` rows.
+  bool scan_if_small(const std::vector<Source>& sources, std::size_t budget) {
+    std::vector<std::string> keys;
+    for (const Source& source : sources) {
+      RowCursor cursor = open(source);
+      while (auto entry = cursor.next()) {
+        if (keys.size() == std::min(budget, 10 * kSortedBatchSize)) return false;
+        keys.push_back(std::move(entry->second));
+      }
+    }
+    for (const std::string& key : keys)
+      if (status_) examine(key, reader_.row<StateRow>(values_ + key), false);
+    return !sources.empty();
+  }
+
+  void examine(const std::string& key, std::optional<StateRow> row, bool is_in_order) {
+    ++results_.scanned_count;
+    auto position = row ? position_of(key, row->value) : std::nullopt;
+    if (row && position && is_ahead(*position)) {
+      if (is_in_order) add_row(std::move(*position), key, std::move(*row));
+      else keep_for_sorting(std::move(*position), key);
+    }
+    if (is_cancelled_()) status_ = fail(Code::timeout, "the query timed out");
   }
 
   std::string result_of(const std::string& key, std::string value) const {
@@ -129,9 +199,9 @@ class QueryRun {
   }
 
   void keep_for_sorting(std::string position, std::string key) {
-    sorted_bytes_ += position.size() + key.size();
-    sorted_.emplace(std::move(position), std::move(key));
-    if (sorted_.size() > query_.skip + arguments_.count_max) {
+    const std::size_t bytes = position.size() + key.size();
+    if (sorted_.emplace(std::move(position), std::move(key)).second) sorted_bytes_ += bytes;
+    if (sorted_.size() > skip_count_ + count_max_) {
       const auto dropped = sorted_.extract(query_.is_descending ? sorted_.begin() : std::prev(sorted_.end()));
       sorted_bytes_ -= dropped.key().size() + dropped.mapped().size();
     }
@@ -141,7 +211,7 @@ class QueryRun {
   }
 
   void add_sorted_rows() {
-    while (status_ && !sorted_.empty()) {
+    while (status_ && !sorted_.empty() && results_.rows.size() < count_max_) {
       auto next = sorted_.extract(query_.is_descending ? std::prev(sorted_.end()) : sorted_.begin());
       if (auto row = reader_.row<StateRow>(values_ + next.mapped()))
         add_row(std::move(next.key()), std::move(next.mapped()), std::move(*row));
@@ -151,9 +221,9 @@ class QueryRun {
   // As in CouchDB, a skipped row advances the bookmark.
   void add_row(std::string position, std::string key, StateRow row) {
     last_position_ = std::move(position);
-    if (++match_count_ <= query_.skip) return;
+    if (++match_count_ <= skip_count_) return;
     row.value = result_of(key, std::move(row.value));
-    result_bytes_ += row.value.size();
+    result_bytes_ += key.size() + row.value.size();
     results_.rows.push_back({std::move(key), std::move(row.value), row.version});
     if (result_bytes_ > kResultBytesMax) status_ = fail(Code::too_large, "the results exceed 256 MiB; use pagination");
   }
@@ -161,8 +231,12 @@ class QueryRun {
   const LedgerView& view_;
   const QueryArguments& arguments_;
   const RichQuery& query_;
+  const std::function<bool()>& is_cancelled_;
   const QueryPlan plan_;
+  const Covering covering_;
   const std::string values_;  // the prefix of the scope's state
+  const std::size_t skip_count_;
+  std::size_t count_max_;
   RowReader reader_;
   std::optional<Indexer> indexer_;
   std::optional<std::string> last_position_;
@@ -179,7 +253,7 @@ class QueryRun {
 Result<QueryResults> run_query(const LedgerView& view, const QueryArguments& arguments,
                                const std::function<bool()>& is_cancelled) {
   const auto query = TRY(RichQuery::parse(arguments.query));
-  return QueryRun(view, arguments, query).run(is_cancelled);
+  return QueryRun(view, arguments, query, is_cancelled).run();
 }
 
 }  // namespace hanse::fabric

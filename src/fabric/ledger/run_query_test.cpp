@@ -4,6 +4,8 @@
 
 #include <gtest/gtest.h>
 
+#include <random>
+
 #include "fabric/ledger/writer.hpp"
 #include "fabric/query/couchdb_value.hpp"
 #include "fabric/wire/envelopes.hpp"
@@ -88,6 +90,107 @@ TEST_F(RunQuery, AnIndexOfAnEarlierPackageNarrowsTheScanButNotTheOrder) {
   declared_.clear();
   EXPECT_EQ(page(query, 10).value().scanned_count, 2u);
   EXPECT_EQ(read_pages(query).first, "ad");
+}
+
+TEST_F(RunQuery, ExaminesAboutAsManyRowsAsItReturns) {
+  commit([&](LedgerWriter& writer) {
+    for (int i = 0; i < 1000; ++i)
+      writer.set_public({scope_, fmt::format("k{:03}", i)},
+                        StateRow{.value = Json{{"size", 10 + i}, {"name", fmt::format("n{:03}", i)}}.dump()});
+  });
+  declared_ = {{{"size"}}, {{"name"}}};
+  build_indexes(2000);
+  for (const char* query :
+       {R"({"selector": {"size": {"$gt": 0}}, "sort": [{"size": "desc"}]})",
+        R"({"selector": {}, "sort": [{"_id": "desc"}]})", R"({"selector": {"size": {"$in": [500, 900]}}})",
+        R"({"selector": {"$or": [{"size": 900}, {"name": "n700"}]}})",
+        R"({"selector": {"name": {"$beginsWith": "n99"}}})", R"({"selector": {"name": {"$regex": "^n99"}}})",
+        R"({"selector": {"_id": {"$in": ["k500", "k900"]}}})",
+        R"({"selector": {"$or": [{"size": {"$gt": 0}}, {"name": "n700"}]}})"}) {
+    const QueryResults results = page(query, 2).value();
+    EXPECT_EQ(results.rows.size(), 2U) << query;
+    EXPECT_EQ(results.scanned_count, 2U) << query;
+    EXPECT_EQ(results.missing_index.has_value(), std::string_view(query).contains("{},")) << query;
+  }
+}
+
+TEST_F(RunQuery, NamesTheIndexThatWouldHelp) {
+  const std::pair<const char*, FieldNames> cases[] = {
+      {R"({"selector": {"age": {"$gt": 1}, "colour": "red"}})", {"colour", "age"}},
+      {R"({"selector": {"size": 1}, "sort": ["age"]})", {"size", "age"}},
+      {R"({"selector": {"$or": [{"size": 1}, {"age": 2}]}})", {"age"}},
+      {R"({"selector": {"age": {"$ne": 1}}})", {}}};
+  for (const auto& [query, fields] : cases) EXPECT_EQ(page(query, 1).value().missing_index, fields) << query;
+}
+
+// Generates documents and selectors over few values, among them characters that ICU combines or ignores.
+class RandomQueries {
+ public:
+  Json value() {
+    constexpr const char* kParts[] = {"a",      "A",      "b",      "l",      "\u00b7", "\u0438", "\u0306",
+                                      "\u0323", "\u0e40", "\u0e01", "\u4e2d", "\uffff", "\x01",   "*"};
+    if (below(4) == 0) return below(5);
+    if (below(8) == 0) return Json::array({below(5), value()});
+    std::string text;
+    for (std::size_t count = below(4); count > 0; --count) text += kParts[below(std::size(kParts))];
+    return text;
+  }
+
+  Json document() {
+    Json made = Json::object();
+    for (const char* field : {"x", "y"})
+      if (below(8) > 0) made[field] = value();
+    return made;
+  }
+
+  Json selector(int depth) {
+    constexpr const char* kComparisons[] = {"$eq", "$ne", "$lt", "$lte", "$gt", "$gte"};
+    if (depth > 0 && below(3) > 0)
+      return {{below(2) == 0 ? "$and" : "$or", Json::array({selector(depth - 1), selector(depth - 1)})}};
+    const Json operand = value();
+    const std::string text = operand.is_string() ? operand.get<std::string>() : "";
+    const Json conditions[] = {{{kComparisons[below(6)], operand}},
+                               {{"$in", Json::array({operand, value(), value()})}},
+                               {{"$beginsWith", text}},
+                               {{"$regex", text.starts_with('a') && !text.contains("**") ? "^" + text : "^b"}}};
+    return {{std::array{"x", "y", "_id"}[below(3)], conditions[below(4)]}};
+  }
+
+  std::size_t below(std::size_t end) { return random_() % end; }
+
+ private:
+  std::mt19937 random_{1};  // NOLINT(bugprone-random-generator-seed): the cases must be reproducible.
+};
+
+TEST_F(RunQuery, IndexesAndPagesNeverChangeWhichRowsMatch) {
+  RandomQueries random;
+  std::map<std::string, std::string> documents;
+  for (int i = 0; i < 300; ++i)
+    if (const Json key = random.value(); key.is_string())
+      documents["a" + key.get<std::string>()] = random.document().dump();
+  commit([&](LedgerWriter& writer) {
+    for (const char* key : {"B", "a", "c", "d"}) documents.try_emplace(key, "{}");
+    for (const auto& [key, value] : documents) writer.set_public({scope_, key}, StateRow{.value = value});
+  });
+  declared_ = {{{"x"}}, {{"y"}}, {{"x", "y"}}};
+  build_indexes(1000);
+  for (int i = 0; i < 1500; ++i) {
+    Json query{{"selector", random.selector(2)}};
+    const bool is_sorted = random.below(3) == 0;
+    if (is_sorted) query["sort"] = Json::array({{{"x", "desc"}}});
+    const Selector selector = Selector::compile(query["selector"]).value();
+    std::vector<std::string> expected, found;
+    for (const auto& [key, value] : documents)
+      if (const Json one = to_document(key, value); selector.matches(one) && (!is_sorted || one.contains("x")))
+        expected.push_back(key);
+    const std::size_t size = 1 + random.below(20);
+    for (QueryResults results; !results.is_complete;) {
+      results = page(query.dump(), size, results.bookmark).value();
+      for (const QueryRow& row : results.rows) found.push_back(row.key);
+    }
+    std::ranges::sort(found);
+    ASSERT_EQ(found, expected) << query;
+  }
 }
 
 TEST_F(RunQuery, CanMatchAndReturnValuesAsCouchDbHasThem) {

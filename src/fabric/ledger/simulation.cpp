@@ -9,8 +9,6 @@
 namespace hanse::fabric {
 namespace {
 
-constexpr std::size_t kRowsPerBatch = 128;
-
 std::string take_hash_of(std::vector<std::string>& level) {
   std::string all;
   for (const std::string& hash : std::exchange(level, {})) all += hash;
@@ -115,31 +113,14 @@ Result<void> Simulation::put_metadata(const StateKey& key, MetadataEntry entry) 
   return allowed;
 }
 
-std::function<std::optional<Simulation::Row>()> Simulation::rows_between(std::string first, std::string last) {
-  return [this, first = std::move(first), last = std::move(last),
-          rows = std::deque<Row>()]() mutable -> std::optional<Row> {
-    if (rows.empty()) {
-      reader_.scan(first, last, [&](std::string_view key, std::string_view value) {
-        rows.emplace_back(key, value);
-        return rows.size() < kRowsPerBatch;
-      });
-      first = rows.size() < kRowsPerBatch ? last : rows.back().first + '\0';
-    }
-    if (rows.empty()) return std::nullopt;
-    Row row = std::move(rows.front());
-    rows.pop_front();
-    return row;
-  };
-}
-
 Cursor Simulation::range(const Scope& scope, const std::string& start, const std::string& end) {
   const std::string prefix = values_prefix(scope);
   Range* const recorded =
       scope.is_private() ? nullptr : &touched_[scope].ranges.emplace_back(Range{{start}, RangeDigest()});
   return [this, scope, end, recorded, size = prefix.size(),
-          next = rows_between(prefix + start,
-                              end.empty() ? end_of(prefix) : prefix + end)]() -> std::optional<std::string> {
-    const auto found = next();
+          rows = RowCursor(reader_, {{prefix + start, end.empty() ? end_of(prefix) : prefix + end}})]() mutable
+             -> std::optional<std::string> {
+    const auto found = rows.next();
     if (!found) {
       if (recorded) {
         recorded->query.end_key = end;
@@ -167,8 +148,8 @@ std::string Simulation::key_after(const Scope& scope, const std::string& key, co
 
 Cursor Simulation::history(const StateKey& key) {
   const std::string prefix = versions_key(RowTag::history, key.scope, key.key);
-  return [next = rows_between(prefix, end_of(prefix))] {
-    auto found = next();
+  return [rows = RowCursor(reader_, {{prefix, end_of(prefix)}})]() mutable {
+    auto found = rows.next();
     return found ? std::optional(std::move(found->second)) : std::nullopt;
   };
 }

@@ -86,11 +86,9 @@ class Simulation {
     std::deque<Range> ranges;
     bool has_private_reads = false;
   };
-  using Row = std::pair<std::string, std::string>;
 
   std::optional<StateRow> read(const StateKey& key);
   Result<void> record_write(std::size_t bytes);
-  std::function<std::optional<Row>()> rows_between(std::string first, std::string last);
   CollectionSet hashed_set(const Scope& scope, const Touched& touched, Simulated& out) const;
   Result<ChaincodeInterest> interest();
 

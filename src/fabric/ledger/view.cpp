@@ -2,6 +2,8 @@
 // Copyright the Hanse authors
 #include "fabric/ledger/view.hpp"
 
+#include <algorithm>
+
 #include "fabric/wire/envelopes.hpp"
 #include "storage/kv/packed_rows.hpp"
 
@@ -76,6 +78,39 @@ std::optional<KeyWrite> RowReader::private_write(const PrivateRef& ref) {
   if (!hashed || hashed->private_key.empty() || hashed->value != ref.value_hash) return std::nullopt;
   auto plain = row<StateRow>(row_key(RowTag::private_state, ref.scope, hashed->private_key));
   return plain ? std::optional(KeyWrite{hashed->private_key, false, std::move(plain->value)}) : std::nullopt;
+}
+
+RowCursor::RowCursor(RowReader& reader, std::vector<Range> ranges, bool is_descending)
+    : reader_(reader), ranges_(std::move(ranges)), is_descending_(is_descending) {
+  std::erase_if(ranges_, [](const Range& range) { return range.first >= range.end; });
+  if (!is_descending_) std::ranges::reverse(ranges_);
+}
+
+std::optional<RowCursor::Row> RowCursor::next() {
+  while (rows_.empty() && !ranges_.empty() && reader_.status()) read_batch();
+  if (rows_.empty()) return std::nullopt;
+  Row row = std::move(rows_.front());
+  rows_.pop_front();
+  return row;
+}
+
+void RowCursor::read_batch() {
+  constexpr std::size_t kBatchSizeMax = 256, kBatchBytesMax = 1U << 20;
+  Range& range = ranges_.back();
+  std::size_t bytes = 0;
+  bool is_full = false;
+  const auto add = [&](BytesView key, BytesView value) {
+    rows_.emplace_back(as_text(key), as_text(value));
+    bytes += value.size();
+    is_full = rows_.size() >= batch_size_ || bytes >= kBatchBytesMax;
+    return !is_full;
+  };
+  reader_.status_ = is_descending_ ? reader_.rows_.scan_reverse(as_bytes(range.first), as_bytes(range.end), add)
+                                   : reader_.rows_.scan(as_bytes(range.first), as_bytes(range.end), add);
+  if (is_full && is_descending_) range.end = rows_.back().first;
+  else if (is_full) range.first = rows_.back().first + '\0';
+  if (!is_full || range.first >= range.end) ranges_.pop_back();
+  else batch_size_ = std::min(2 * batch_size_, kBatchSizeMax);
 }
 
 }  // namespace hanse::fabric

@@ -2,6 +2,7 @@
 // Copyright the Hanse authors
 // A channel's ledger as of one block. A view never changes; any thread may read it, each through a reader of its own.
 #pragma once
+#include <deque>
 #include <functional>
 #include <memory>
 
@@ -72,8 +73,33 @@ class RowReader {
   const Result<void>& status() const { return status_; }
 
  private:
+  friend class RowCursor;
+
   const kv::Snapshot& rows_;
   Result<void> status_;
+};
+
+// Reads ranges of entries lazily, in either direction. It holds no database iterator between calls, and reads ahead in
+// batches that grow with the number of entries taken. Errors go to the reader, which must outlive it.
+class RowCursor {
+ public:
+  struct Range {
+    std::string first, end;
+  };
+  using Row = std::pair<std::string, std::string>;
+
+  // The ranges must be ascending and disjoint, and their keys must have one tag.
+  RowCursor(RowReader& reader, std::vector<Range> ranges, bool is_descending = false);
+  std::optional<Row> next();
+
+ private:
+  void read_batch();
+
+  RowReader& reader_;
+  std::vector<Range> ranges_;  // What is left to read. The last range comes next.
+  const bool is_descending_;
+  std::deque<Row> rows_;
+  std::size_t batch_size_ = 32;
 };
 
 }  // namespace hanse::fabric

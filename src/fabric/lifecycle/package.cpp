@@ -77,15 +77,20 @@ Result<OpenedPackage> open_package(std::string_view bytes, const std::map<std::s
 }
 
 Result<OpenedPackage> open_package(const RawPackage& raw, const std::map<std::string, std::string>& variables) {
-  Package package = raw.package;
   auto code = TRY(unpack(raw.code_archive));
+  auto package = TRY(with_definitions(raw.package, code, variables));
+  return OpenedPackage{std::move(package), std::move(code)};
+}
+
+Result<Package> with_definitions(Package package, const Files& code,
+                                 const std::map<std::string, std::string>& variables) {
   package.indexes = TRY(indexes_in(code));
   if (package.type == "ccaas") {
     const auto connection = code.find("connection.json");
     if (connection == code.end()) return fail(Code::bad_request, "did not find connection.json in the package");
     package.service = TRY(parse_connection(connection->second, variables));
   }
-  return OpenedPackage{std::move(package), std::move(code)};
+  return package;
 }
 
 std::string make_package(const std::string& label, const std::string& type, const Files& code) {

@@ -38,6 +38,9 @@ Result<std::vector<Index>> indexes_in(const Files& code);
 // Parses a package, substituting `variables` for {{.name}} in connection.json. Errors: bad_request, those of unpack().
 Result<OpenedPackage> open_package(std::string_view bytes, const std::map<std::string, std::string>& variables = {});
 Result<OpenedPackage> open_package(const RawPackage& raw, const std::map<std::string, std::string>& variables);
+// Returns `package` with the service and the indexes that `code` defines.
+Result<Package> with_definitions(Package package, const Files& code,
+                                 const std::map<std::string, std::string>& variables);
 std::string make_package(const std::string& label, const std::string& type, const Files& code);
 
 // Returns true if `name` is a letter or digit followed by letters, digits and characters in `others`.

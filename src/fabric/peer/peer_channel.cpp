@@ -113,6 +113,7 @@ void PeerChannel::on_published(ChannelState state, const std::vector<OutcomePtr>
             "ledger_transaction_count", "Transactions committed by this peer on a Fabric channel.",
             {{"channel", state_.config->id}, {"validation_code", std::string(name_of(tx.code))}});
       counter->add();
+      contention_.on_committed(tx);
       if (tx.code != ValidationCode::valid)
         log_.debug("transaction {} is {}: {}", tx.tx_id, name_of(tx.code), tx.reason);
       for (std::size_t count = status_streams_.count(tx.tx_id); count > 0; --count) {
@@ -184,6 +185,7 @@ void PeerChannel::on_packages_changed() {
 void PeerChannel::tick() {
   if (!is_halted()) puller_.tick(earlier_height());
   release_waiting();
+  contention_.tick();
   current_gauge_.set(head_report().is_current() ? 1 : 0);
   if (!is_starting())
     for (auto& then : std::exchange(awaiting_start_, {})) then();

@@ -4,6 +4,7 @@
 // them. A running peer never leaves a channel, so references stay valid while the loop runs.
 #pragma once
 #include "fabric/peer/block_puller.hpp"
+#include "fabric/peer/contention.hpp"
 #include "fabric/peer/private_data.hpp"
 #include "fabric/peer/reference_peer.hpp"
 #include "fabric/peer/snapshot_requests.hpp"
@@ -52,6 +53,7 @@ class PeerChannel final : public BlockSource {
 
   PeerDiscovery& discovery() { return discovery_; }
   const PeerDiscovery& discovery() const { return discovery_; }
+  Contention& contention() { return contention_; }
   PrivateData& private_data() { return private_data_; }
   SnapshotRequests& snapshots() { return snapshots_; }
   void write_old_blocks(Committer::OldBlocks job) { committer_.push(std::move(job)); }
@@ -86,6 +88,7 @@ class PeerChannel final : public BlockSource {
   Gauge& diverged_gauge_;
   Gauge& current_gauge_;
   std::map<ValidationCode, Counter*> transaction_counters_;
+  Contention contention_{context_, state_};
   ForkDetector forks_;
   std::optional<ReferencePeer> reference_;
   PeerDiscovery discovery_;

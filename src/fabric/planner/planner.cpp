@@ -7,11 +7,42 @@
 #include <algorithm>
 #include <numeric>
 
+#include "fabric/wire/validation_rules.hpp"
+
 namespace hanse::fabric {
 namespace {
 
 bool is_running(const std::string& chaincode, std::span<const std::string> running) {
   return is_system_chaincode(chaincode) || std::ranges::count(running, chaincode) > 0;
+}
+
+// Maps each key or range that an endorser has read to the versions that it has found there.
+std::map<std::vector<std::string>, std::string> observations_in(const std::string& payload) {
+  std::map<std::vector<std::string>, std::string> seen;
+  const auto action = decode_committed<ChaincodeAction>(decode_committed<ResponsePayload>(payload).action);
+  for (const NamespaceSet& one : decode_committed<ReadWriteSet>(action.results).namespaces) {
+    const auto set = decode_committed<KeySet>(one.set);
+    for (const KeyRead& read : set.reads) seen[{one.name, "", read.key}] = encode(read);
+    for (const RangeQuery& range : set.ranges) {
+      seen[{one.name, "", range.start_key, range.end_key}] = encode(range);
+      for (const KeyRead& read : range.reads.value_or(RangeReads()).reads)
+        seen[{one.name, "", read.key}] = encode(read);
+    }
+    for (const CollectionSet& collection : one.collections)
+      for (const KeyRead& read : decode_committed<HashedSet>(collection.set).reads)
+        seen[{one.name, collection.collection, read.key}] = encode(read);
+  }
+  return seen;
+}
+
+// Tells endorsers at different heights from non-deterministic chaincode. This also works for Fabric's peers, which do
+// not report their height.
+bool have_read_two_states(const std::string& payload, const std::string& other_payload) {
+  const auto others = observations_in(other_payload);
+  return std::ranges::any_of(observations_in(payload), [&](const auto& one) {
+    const auto other = others.find(one.first);
+    return other != others.end() && other->second != one.second;
+  });
 }
 
 }  // namespace
@@ -88,8 +119,10 @@ std::optional<Planner::Effect> Planner::handle(Verified& event) {
   std::string payload = std::move(candidate.payload);
   if (!event.signer || event.signer->fingerprint != candidate.peer.identity->fingerprint)
     return handle_error(event.peer, {GrpcCode::aborted, "invalid endorsement signature"});
-  if (!payload_.empty() && payload_ != payload)
+  if (!payload_.empty() && payload_ != payload) {
+    has_seen_two_states_ |= have_read_two_states(payload_, payload);
     return handle_error(event.peer, {GrpcCode::aborted, "ProposalResponsePayloads do not match"});
+  }
   payload_ = std::move(payload);
   candidate.state = State::endorsed;
   if (phase_ == Phase::starting && !payload_.empty()) phase_ = Phase::planning;

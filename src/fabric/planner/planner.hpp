@@ -92,6 +92,7 @@ class Planner {
     net::GrpcCode code = net::GrpcCode::unknown;
     std::string message;
     std::vector<ErrorDetail> details;
+    bool may_be_transient = false;  // True if two endorsers have read different versions of the state.
   };
   // The last three effects end the call. The host must deliver no event after one of them.
   using Effect =
@@ -133,7 +134,9 @@ class Planner {
 
   std::optional<std::size_t> find_unused(const std::vector<std::string>& organisations) const;
   std::optional<std::vector<std::size_t>> choose(const Requirement& requirement) const;
-  Failure failure(net::GrpcCode code, std::string message) const { return {code, std::move(message), details_}; }
+  Failure failure(net::GrpcCode code, std::string message) const {
+    return {code, std::move(message), details_, has_seen_two_states_};
+  }
   Failure no_plan_failure(const Result<Requirement>& requirement) const;
 
   const Request request_;
@@ -146,6 +149,7 @@ class Planner {
   std::vector<ErrorDetail> details_;
   net::GrpcCode last_code_ = net::GrpcCode::unknown;
   bool has_refreshed_ = false;
+  bool has_seen_two_states_ = false;
 };
 
 }  // namespace hanse::fabric

@@ -109,6 +109,31 @@ TEST(GatewayPlanner, CollectsAMinimalSetAndReplacesFailedPeers) {
   for (const PlannerCase& test : cases) EXPECT_EQ(trace_of(test), test.trace);
 }
 
+std::string payload_of(const KeySet& set) {
+  return encode(ResponsePayload{"", encode(ChaincodeAction{encode(ReadWriteSet{{{"basic", encode(set)}}})})});
+}
+
+TEST(GatewayPlanner, TellsDifferentHeightsFromNonDeterministicChaincode) {
+  const KeySet first{.reads = {{"a", Version{1, 0}}}, .ranges = {{"b", "c", true}}};
+  const std::pair<KeySet, bool> cases[] = {
+      {{.reads = {{"a", Version{2, 0}}}}, true},
+      {{.reads = {{"a"}}}, true},
+      {{.ranges = {{"b", "c", true, RangeReads{{{"b1", Version{2, 0}}}}}}}, true},
+      {{.reads = {{"random"}}}, false},
+      {{.reads = first.reads, .ranges = first.ranges, .writes = {{"a", false, "random"}}}, false}};
+  for (const auto& [second, is_transient] : cases) {
+    Planner planner({"channel", "basic", "A", {"A", "B"}});
+    planner.step(peers_found({}, "AB"));
+    std::optional<Planner::Effect> effect;
+    for (const std::size_t peer : {0, 1}) {
+      planner.step(Planner::Responded{
+          peer, ProposalResponse{.response = {kOk}, .payload = payload_of(peer == 0 ? first : second)}});
+      effect = planner.step(Planner::Verified{peer, peer_identity("AB"[peer])});
+    }
+    EXPECT_EQ(std::get<Planner::Failure>(effect.value()).may_be_transient, is_transient);
+  }
+}
+
 TEST(GatewayPlanner, SendsTransientDataOnlyToMembersOrNamedOrganisations) {
   const PlannerCase cases[] = {
       {.trace = "AC -> AC", .read_members = "AC"},

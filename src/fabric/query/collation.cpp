@@ -3,9 +3,13 @@
 #include "fabric/query/collation.hpp"
 
 #include <fmt/format.h>
+#include <unicode/uchar.h>
 #include <unicode/ucol.h>
+#include <unicode/uset.h>
 #include <unicode/ustring.h>
+#include <unicode/utf8.h>
 
+#include <array>
 #include <bit>
 
 #include "base/check.hpp"
@@ -23,6 +27,26 @@ const UCollator* root_collator() {
     return opened;
   }();
   return collator;
+}
+
+// Returns the characters that can combine with the next one into a single weight, as Cyrillic и does with a breve.
+const USet* open_contraction_starts() {
+  UErrorCode status = U_ZERO_ERROR;
+  USet* contractions = uset_openEmpty();
+  USet* starts = uset_openEmpty();
+  ucol_getContractionsAndExpansions(root_collator(), contractions, nullptr, 0, &status);
+  for (std::int32_t item = 0; item < uset_getItemCount(contractions); ++item) {
+    std::array<UChar, 64> units{};
+    UChar32 first = 0, last = 0;
+    std::int32_t size = uset_getItem(contractions, item, &first, &last, units.data(), units.size(), &status);
+    if (size == 0) continue;
+    U16_BACK_1(units, 0, size);
+    uset_addAllCodePoints(starts, units.data(), size);
+  }
+  CHECK(U_SUCCESS(status));
+  uset_close(contractions);
+  uset_freeze(starts);
+  return starts;
 }
 
 // An ICU sort key ends with its only zero byte.
@@ -89,6 +113,21 @@ std::string collation_version() {
   UVersionInfo version{};
   ucol_getVersion(root_collator(), version);
   return fmt::format("icu {}.{}.{}.{}", version[0], version[1], version[2], version[3]);
+}
+
+// A sort key begins with the primary weights, which end at the byte 1. Final characters are dropped if later ones can
+// change their weights.
+std::string collation_prefix(std::string_view text) {
+  static const USet* const contraction_starts = open_contraction_starts();
+  const auto* bytes = reinterpret_cast<const std::uint8_t*>(text.data());
+  for (auto size = static_cast<std::int32_t>(text.size()); size > 0; text = text.substr(0, size)) {
+    UChar32 last = 0;
+    U8_PREV(bytes, 0, size, last);
+    if (last >= 0 && uset_contains(contraction_starts, last) == 0 && u_getCombiningClass(last) == 0) break;
+  }
+  std::string key = "\5";
+  append_text(key, text);
+  return key.substr(0, key.find('\1'));
 }
 
 std::string collation_key(const Json& value) {

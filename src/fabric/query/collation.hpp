@@ -19,6 +19,9 @@ std::optional<Json> parse_object(std::string_view text);
 // Returns a key that sorts bytewise as the value does in CouchDB. No key is a prefix of another.
 std::string collation_key(const Json& value);
 
+// Returns bytes that begin the collation key of every string that starts with `text`.
+std::string collation_prefix(std::string_view text);
+
 // Stored keys can be compared with new ones only while this stays the same.
 std::string collation_version();
 

@@ -140,14 +140,6 @@ QueryPlan plan_query(const RichQuery& query, std::span<const IndexDefinition> in
   return plan;
 }
 
-ScanRange covering_range(const Selector& selector, const IndexDefinition& index) {
-  FieldRanges ranges;
-  collect_ranges(selector, ranges);
-  ranges.erase(kIdField);  // an index collates it, and the selector does not
-  if (!index.filter.empty() || prefix_length(index.field_names, ranges) < std::ssize(index.field_names)) return {};
-  return entry_range(index.field_names, ranges);
-}
-
 std::optional<std::string> sort_position(const FieldNames& sort, const Json& document) {
   std::string keys;
   bool is_after_id = false;

@@ -28,9 +28,6 @@ struct QueryPlan {
 
 QueryPlan plan_query(const RichQuery& query, std::span<const IndexDefinition> indexes);
 
-// Returns a range of the index that contains every match. It is unbounded if the index cannot narrow the search.
-ScanRange covering_range(const Selector& selector, const IndexDefinition& index);
-
 // Returns a document's position under a plan that needs sorting, or nothing if it lacks a sort field.
 std::optional<std::string> sort_position(const FieldNames& sort, const Json& document);
 

@@ -1,10 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
 // A query, an index file and a document, a line each: a covering range of the index contains every match.
+#include <algorithm>
+
 #include "base/fuzz_target.hpp"
 #include "base/text_encoding.hpp"
 #include "fabric/query/couchdb_value.hpp"
-#include "fabric/query/plan.hpp"
+#include "fabric/query/covering.hpp"
 
 FUZZ_TARGET(fabric_query, .per_byte = 8192, .fixed = 64u << 20) {
   using namespace hanse::fabric;
@@ -25,8 +27,14 @@ FUZZ_TARGET(fabric_query, .per_byte = 8192, .fixed = 64u << 20) {
   const auto entry = indexer->entry(document);
   const QueryPlan plan = plan_query(*query, {&*index, 1});
   if (plan.index && !plan.needs_sorting && entry) CHECK(sort_position(query->sort, document));
-  const ScanRange range = covering_range(query->selector, *index);
-  CHECK(range.is_unbounded() || (entry && range.contains(*entry)));
+  const auto contains = [](const std::vector<ScanRange>& ranges, const std::string& key) {
+    return std::ranges::any_of(ranges, [&](const ScanRange& range) { return range.contains(key); });
+  };
+  const Covering covering(query->selector);
+  CHECK(contains(covering.key_ranges({}), std::string(rest)));
+  CHECK(!entry || contains(covering.entry_ranges(index->field_names, {}), *entry));
+  const auto split = covering.split_among({&*index, 1});
+  CHECK(!split || (entry && contains(split->front(), *entry)));
 }
 
 // A state value. Re-encoding gives an object in UTF-8 with the same members, and accepts what a strict parser accepts.

@@ -52,6 +52,11 @@ class SerialPass {
     return reader_.status();
   }
 
+  bool reads_are_current(CheckedTransaction& tx) {
+    validate_reads(tx);
+    return tx.is_valid();
+  }
+
   // As Fabric computes it, over the filter, the last write of each key, and the block before.
   std::string commit_hash(const std::string& filter, const std::string& previous) const {
     CommittedWrites all;
@@ -104,9 +109,9 @@ class SerialPass {
       checked_count = due_count;
       if (!tx.is_valid()) return;
       if (range_is_current(range.scope, range.query)) continue;
+      tx.outcome.conflict = "the range starting at " + describe_key({range.scope, range.query.start_key});
       tx.reject(ValidationCode::phantom_read_conflict,
-                fmt::format("the range starting at {} changed after endorsement; endorse the transaction again",
-                            describe_key({range.scope, range.query.start_key})));
+                tx.outcome.conflict + " changed after endorsement; endorse the transaction again");
       return;
     }
     validate_keys(reads.subspan(checked_count), tx);
@@ -119,10 +124,11 @@ class SerialPass {
       const std::optional<Version> now = !change       ? read.committed
                                          : change->row ? std::optional(change->version)
                                                        : std::nullopt;
+      tx.outcome.conflict = describe_key(read.key);
       tx.reject(
           ValidationCode::mvcc_read_conflict,
           fmt::format("read conflict: {} changed after endorsement (read: {}; now: {}); endorse the transaction again",
-                      describe_key(read.key), describe(read.read), describe(now)));
+                      tx.outcome.conflict, describe(read.read), describe(now)));
       return;
     }
   }
@@ -246,6 +252,15 @@ Result<ValidatedBlock> validate_block(Block block, BlockChecks& checks, const Ch
   slots[kFilterSlot] = std::move(filter);
   slots[kCommitHashSlot] = encode(Metadata{validated.commit_hash});
   return validated;
+}
+
+bool has_read_conflict(std::vector<DecodedNamespace> results, const ChannelState& channel) {
+  for (DecodedNamespace& one : results)
+    if (one.set) one.set->writes.clear();
+  RowReader reader(*channel.view);
+  CheckedTransaction tx;
+  ValidatedBlock empty;
+  return record_results(std::move(results), channel, reader, tx) && !SerialPass(channel, empty).reads_are_current(tx);
 }
 
 }  // namespace hanse::fabric

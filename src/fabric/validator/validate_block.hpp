@@ -4,6 +4,7 @@
 // and read conflicts. The result is the same on every peer.
 #pragma once
 #include "fabric/validator/block_checks.hpp"
+#include "fabric/validator/record_results.hpp"
 #include "node/runtime/runtime.hpp"
 
 namespace hanse::fabric {
@@ -35,5 +36,8 @@ Result<ValidatedBlock> validate_block(Block block, const ChannelState& channel, 
 // Like the function above, with checks of the block's envelopes that may have been started.
 Result<ValidatedBlock> validate_block(Block block, BlockChecks& checks, const ChannelState& channel,
                                       SignatureCache& cache);
+
+// Returns true if a transaction with these results would have a read conflict at the start of the next block.
+bool has_read_conflict(std::vector<DecodedNamespace> results, const ChannelState& channel);
 
 }  // namespace hanse::fabric

@@ -143,8 +143,8 @@ GrpcClient::~GrpcClient() {
 
 GrpcStreamPtr GrpcClient::open(const std::string& path, std::optional<std::chrono::milliseconds> time_max) {
   if (!connection_ || !connection_->takes_calls()) {
-    connection_ = std::make_shared<GrpcConnection>(loop_, TlsRole::dialed,
-                                                   std::make_shared<GrpcShared>(GrpcShared{{address_, tls_}}));
+    auto shared = std::make_shared<GrpcShared>(GrpcShared{.config = {address_, tls_}, .keepalive = keepalive_});
+    connection_ = std::make_shared<GrpcConnection>(loop_, TlsRole::dialed, std::move(shared));
     connection_->watch();
     loop_.post([&loop = loop_, address = address_, connection = connection_] {
       connect_to(loop, address.host, address.port, [connection](Result<Tcp::socket> socket) {

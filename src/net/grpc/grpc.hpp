@@ -60,6 +60,8 @@ class GrpcStream {
   const TlsPeer& peer() const { return *peer_; }  // on a server; empty without a client's certificate
   // Returns the largest encoded_size() of a status that the client accepts. A larger status is truncated.
   std::size_t status_bytes_max() const;
+  // Returns the time that the client allows for the call, if it has sent one. The server does not enforce it.
+  std::optional<std::chrono::milliseconds> client_timeout() const { return client_timeout_; }
 
  private:
   friend class GrpcConnection;
@@ -74,6 +76,7 @@ class GrpcStream {
   std::optional<GrpcStatus> last_status_;   // to send
   std::optional<GrpcStatus> final_status_;  // for on_end
   std::optional<std::chrono::steady_clock::time_point> deadline_;
+  std::optional<std::chrono::milliseconds> client_timeout_;
 };
 
 using GrpcStreamPtr = std::shared_ptr<GrpcStream>;
@@ -132,11 +135,18 @@ class GrpcServer {
   std::shared_ptr<Impl> impl_;  // second owner: the accept that waits
 };
 
+// A client with open calls pings a silent server, and disconnects if that stays silent. Unlike TCP keepalive, this
+// detects a frozen process. The defaults are Fabric's, whose servers disconnect a client that pings more often.
+struct GrpcKeepalive {
+  std::chrono::milliseconds interval = std::chrono::seconds(60);
+  std::chrono::milliseconds timeout = std::chrono::seconds(20);
+};
+
 // Connects at its first call, and again after the connection was lost.
 class GrpcClient {
  public:
-  GrpcClient(IoLoop& loop, HostPort address, std::shared_ptr<const TlsContext> tls)
-      : loop_(loop), address_(std::move(address)), tls_(std::move(tls)) {}
+  GrpcClient(IoLoop& loop, HostPort address, std::shared_ptr<const TlsContext> tls, GrpcKeepalive keepalive = {})
+      : loop_(loop), address_(std::move(address)), tls_(std::move(tls)), keepalive_(keepalive) {}
   GrpcClient(const GrpcClient&) = delete;
   ~GrpcClient();  // Its streams end asynchronously.
 
@@ -149,6 +159,7 @@ class GrpcClient {
   IoLoop& loop_;
   const HostPort address_;
   const std::shared_ptr<const TlsContext> tls_;
+  const GrpcKeepalive keepalive_;
   std::shared_ptr<GrpcConnection> connection_;  // second owners: its reads and writes
 };
 

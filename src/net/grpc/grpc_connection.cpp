@@ -19,7 +19,7 @@ constexpr std::uint64_t kResetsPerSecondMax = 1000;
 constexpr auto kShutdownGrace = std::chrono::seconds(2);
 constexpr auto kWatchEvery = std::chrono::milliseconds(250);
 
-// gRPC servers hang up on clients that ping often, so the kernel finds out whether the other machine is gone.
+// Pings must be rare, so the kernel finds out sooner whether the other machine is gone.
 void keep_alive(int descriptor) {
   const auto set = [descriptor](int level, int name, int value) {
     ::setsockopt(descriptor, level, name, &value, sizeof value);
@@ -81,7 +81,19 @@ void GrpcConnection::watch() {
     if (stream->deadline_ && *stream->deadline_ < now)
       reset(*stream, {GrpcCode::deadline_exceeded,
                       is_server_ ? "timed out receiving a message" : "timed out waiting for a response"});
+  if (!is_server_) check_keepalive(now);
   loop_.after(kWatchEvery, [self = shared_from_this()] { self->watch(); });
+}
+
+void GrpcConnection::check_keepalive(Clock::time_point now) {
+  const auto [interval, timeout] = shared_->keepalive;
+  if (pinged_at_ && now - *pinged_at_ > timeout) {
+    close("the server did not respond to a keepalive ping");
+  } else if (!pinged_at_ && !streams_.empty() && now - received_at_ > interval) {
+    pinged_at_ = now;
+    nghttp2_submit_ping(session_, NGHTTP2_FLAG_NONE, nullptr);
+    flush_soon();
+  }
 }
 
 // The first GOAWAY tells the client to use a new connection, but admits the calls that are already on their way. The
@@ -120,6 +132,8 @@ void GrpcConnection::read() {
   socket_.async_read_some(asio::buffer(received_), [self = shared_from_this()](ErrorCode error, std::size_t count) {
     if (self->is_closed_) return;
     if (error || self->shared_->has_stopped) return self->close("the connection was closed");
+    self->received_at_ = Clock::now();
+    self->pinged_at_.reset();
     const auto taken = self->take(BytesView(self->received_).first(count));
     if (!taken) {
       self->flush();

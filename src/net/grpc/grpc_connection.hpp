@@ -21,6 +21,7 @@ struct GrpcShared {
   std::size_t incoming_bytes = 0;
   bool has_stopped = false;
   GrpcSlots slots = {};
+  GrpcKeepalive keepalive = {};  // Only clients use it.
 };
 
 class GrpcConnection : public std::enable_shared_from_this<GrpcConnection> {
@@ -51,6 +52,7 @@ class GrpcConnection : public std::enable_shared_from_this<GrpcConnection> {
  private:
   enum class Shutdown : std::uint8_t { none, announced, final };
 
+  void check_keepalive(Clock::time_point now);
   void read();
   Result<void> take(BytesView received);
   Result<void> take_plain(BytesView bytes);
@@ -75,6 +77,8 @@ class GrpcConnection : public std::enable_shared_from_this<GrpcConnection> {
   const Clock::time_point made_at_ = Clock::now();
   Clock::time_point idle_since_ = made_at_;
   Clock::time_point served_at_ = made_at_;
+  Clock::time_point received_at_ = made_at_;
+  std::optional<Clock::time_point> pinged_at_;  // Set until something is received.
   std::unordered_set<std::int32_t> served_;  // The open streams that have received a message.
   Shutdown shutdown_ = Shutdown::none;
   Clock::time_point shutdown_step_at_;

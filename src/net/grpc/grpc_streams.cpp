@@ -65,6 +65,16 @@ std::string encode_status_message(std::string_view text, std::size_t bytes_max =
   return out;
 }
 
+// The header grpc-timeout has up to eight digits, and then a unit.
+std::optional<std::chrono::milliseconds> parse_timeout(std::string_view text) {
+  constexpr std::string_view kUnits = "HMSmun";
+  constexpr double kUnitMs[] = {3'600'000, 60'000, 1000, 1, 1e-3, 1e-6};
+  std::uint32_t count = 0;
+  const auto [rest, error] = std::from_chars(text.begin(), text.end(), count);
+  if (error != std::errc() || rest + 1 != text.end() || !kUnits.contains(*rest)) return std::nullopt;
+  return std::chrono::milliseconds(static_cast<std::int64_t>(count * kUnitMs[kUnits.find(*rest)]));
+}
+
 // Holds the texts that nghttp2 copies.
 struct Trailers {
   Trailers(const GrpcStatus& status, std::size_t bytes_max)
@@ -210,6 +220,7 @@ void GrpcConnection::end(GrpcStream& stream, const GrpcStatus& otherwise) {
 void GrpcConnection::on_header(GrpcStream& stream, std::string_view name, std::string_view value) const {
   if (is_server_) {
     if (name == ":path") stream.path_ = value.substr(0, kPathBytesMax);
+    if (name == "grpc-timeout") stream.client_timeout_ = parse_timeout(value);
     return;
   }
   const bool is_details = name == "grpc-status-details-bin";

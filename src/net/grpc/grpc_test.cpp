@@ -113,6 +113,22 @@ TEST_F(GrpcCalls, EndAtBothSidesWhenNoAnswerComesInTime) {
   EXPECT_EQ(ended_.get_future().get(), GrpcCode::unavailable);
 }
 
+TEST_F(GrpcCalls, EndWhenTheServerStopsAnsweringPings) {
+  IoLoop client_loop;
+  GrpcClient client(client_loop, {"127.0.0.1", port_}, nullptr,
+                    {std::chrono::milliseconds(1), std::chrono::milliseconds(500)});
+  std::promise<void> connected;
+  std::promise<GrpcStatus> ended;
+  client_loop.run_and_wait([&] {
+    client.open("/hold")->on_end = [&](const GrpcStatus& status) { ended.set_value(status); };
+    client.call("/echo", "", std::chrono::seconds(60), [&](const GrpcAnswer&) { connected.set_value(); });
+  });
+  connected.get_future().wait();
+  loop_.stop();  // The kernel keeps the connection open.
+  EXPECT_EQ(ended.get_future().get().message, "the server did not respond to a keepalive ping");
+  client_loop.stop();
+}
+
 TEST_F(GrpcCalls, DoNotEndWellBecauseTheClientSaysSo) {
   RawClient raw(port_);
   const std::string status = std::string("\0\x0b", 2) + "grpc-status\x01" + "0";

@@ -23,6 +23,7 @@ constexpr const char* kChannelsShape =
     "[{channel:text consensus:text ordering?:{kind:text consenters:integer may_fail:integer} problems:[text] "
     "orderer?:{relation:text status:text blocks:integer} "
     "peer?:{blocks:integer organisations:[text] "
+    "contended_keys:[{key:text waited:integer invalid:integer}] "
     "peers:[{address:text organisation:text blocks:integer chaincodes:[text]}] "
     "chaincodes:[{name:text version:text sequence:integer policy:text package:text|null runs:flag "
     "collections:[text]}]}}]";
@@ -66,9 +67,13 @@ Json peer_json(PeerChannel& channel, const Peer& peer) {
   const PeerStatus own = channel.status();
   Json json{{"blocks", own.height},
             {"organisations", Json::array()},
+            {"contended_keys", Json::array()},
             {"peers", Json::array()},
             {"chaincodes", Json::array()}};
   for (const Organisation& one : channel.config()->peers) json["organisations"].push_back(one.msp_id);
+  for (const ContendedKey& key : channel.contention().top_keys())
+    json["contended_keys"].push_back(
+        {{"key", key.description}, {"waited", key.wait_count}, {"invalid", key.invalid_count}});
   const auto add_peer = [&](const std::string& msp_id, const PeerStatus& of) {
     json["peers"].push_back(
         {{"address", of.address}, {"organisation", msp_id}, {"blocks", of.height}, {"chaincodes", of.chaincodes}});

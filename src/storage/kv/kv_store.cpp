@@ -10,4 +10,8 @@ Result<Values> Snapshot::get_all(std::span<const Bytes> keys) const {
   return values;
 }
 
+Result<void> Snapshot::scan_reverse(BytesView, BytesView, const std::function<bool(BytesView, BytesView)>&) const {
+  return fail(Code::not_supported, "this database cannot scan in descending order");
+}
+
 }  // namespace hanse::kv

@@ -116,6 +116,10 @@ class Snapshot {
   // Entries with first <= key < last in rising order until `visit` answers false.
   virtual Result<void> scan(BytesView first, BytesView last,
                             const std::function<bool(BytesView key, BytesView value)>& visit) const = 0;
+  // Visits the same entries in descending order. The keys must have the same first byte, and must not be dated rows.
+  // TiKV returns not_supported.
+  virtual Result<void> scan_reverse(BytesView first, BytesView last,
+                                    const std::function<bool(BytesView key, BytesView value)>& visit) const;
 };
 
 // What a store on a disk may hold in memory, and what it holds.

@@ -162,6 +162,19 @@ TEST_P(AnyStore, ScansAHalfOpenRangeInOrder) {
   EXPECT_EQ(scan(*store->snapshot(), "b", "e", 2), "b=1 c=1 ");
 }
 
+TEST_P(AnyStore, ScansInReverseUnlessItIsTikv) {
+  const auto store = open();
+  for (const char* key : {"k4", "k2", "k1", "k3", "k5"}) put(*store, key, "1");
+  const auto snapshot = store->snapshot();
+  put(*store, "k33", "later");
+  std::string keys;
+  const auto scanned = snapshot->scan_reverse(as_bytes("k2"), as_bytes("k5"), [&](BytesView key, BytesView) {
+    keys += as_text(key);
+    return true;
+  });
+  EXPECT_EQ(scanned ? keys : "error", GetParam().starts_with("tikv") ? "error" : "k4k3k2");
+}
+
 TEST_P(AnyStore, AnEmptyBatchMayBeSynced) {
   const auto store = open();
   put(*store, "a", "1");

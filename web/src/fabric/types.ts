@@ -28,6 +28,7 @@ export interface Channel {
     organisations: string[];
     peers: { address: string; organisation: string; blocks: number; chaincodes: string[] }[];
     chaincodes: Chaincode[];
+    contended_keys: { key: string; waited: number; invalid: number }[];
   };
 }
 

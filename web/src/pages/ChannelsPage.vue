@@ -134,6 +134,20 @@ const name = computed(() => visible(chosen.value?.channel ?? String(route.query.
           </tr>
         </DataTable>
       </section>
+      <section v-if="chosen.peer.contended_keys.length > 0" class="panel">
+        <h2>{{ t(`Most contended keys on ${name}`, `${name} 上冲突最多的键`) }}</h2>
+        <p class="note">{{ t('The counts halve every minute.', '计数每分钟减半。') }}</p>
+        <DataTable
+          :label="t('Contended keys', '冲突的键')"
+          :count="chosen.peer.contended_keys.length"
+          :heads="[t('Key', '键'), t('Proposals that waited', '等待的提案'), t('Invalid transactions', '无效交易')]">
+          <tr v-for="one in chosen.peer.contended_keys" :key="one.key">
+            <td class="wraps mono">{{ visible(one.key) }}</td>
+            <td>{{ count(one.waited) }}</td>
+            <td>{{ count(one.invalid) }}</td>
+          </tr>
+        </DataTable>
+      </section>
       <ChannelBlocks :key="`blocks ${chosen.channel}`" :channel="chosen.channel" :blocks="chosen.peer.blocks" />
       <ChannelTransactions :key="chosen.channel" :channel="chosen.channel" :blocks="chosen.peer.blocks" />
     </template>

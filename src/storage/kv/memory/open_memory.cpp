@@ -128,6 +128,19 @@ class MemorySnapshot final : public Snapshot {
     }
   }
 
+  Result<void> scan_reverse(BytesView first, BytesView last,
+                            const std::function<bool(BytesView, BytesView)>& visit) const override {
+    for (Bytes key = to_bytes(last);;) {
+      std::shared_lock lock(store_.mutex_);
+      auto at = store_.rows_.lower_bound(key);
+      if (at == store_.rows_.begin() || BytesLess()((--at)->first, first)) return {};
+      key = at->first;
+      const std::optional<Bytes> value = MemoryStore::value_at(at->second, sequence_);
+      lock.unlock();
+      if (value && !visit(key, *value)) return {};
+    }
+  }
+
  private:
   const MemoryStore& store_;
   std::uint64_t sequence_ = 0;

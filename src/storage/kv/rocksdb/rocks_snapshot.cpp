@@ -68,6 +68,19 @@ Result<void> RocksSnapshot::scan(BytesView first, BytesView last, const Visit& v
   return {};
 }
 
+Result<void> RocksSnapshot::scan_reverse(BytesView first, BytesView last, const Visit& visit) const {
+  const rocksdb::Slice lower = as_text(first), upper = as_text(last);
+  rocksdb::ReadOptions options = options_;
+  options.total_order_seek = true;
+  options.iterate_lower_bound = &lower;
+  options.iterate_upper_bound = &upper;
+  const std::unique_ptr<rocksdb::Iterator> at(db_.NewIterator(options, families_.of(first)));
+  at->SeekToLast();
+  while (at->Valid() && visit(bytes_in(at->key()), bytes_in(at->value()))) at->Prev();
+  if (!at->status().ok()) return std::unexpected(diagnosis_.error_of_read(at->status()));
+  return {};
+}
+
 // Callers usually want only the first version. The files that cover the first date are therefore searched first, and
 // the newer files only if the scan continues into their dates.
 Result<void> RocksSnapshot::scan_versions(BytesView first, BytesView last, const Visit& visit) const {

@@ -24,6 +24,7 @@ class RocksSnapshot final : public Snapshot {
   Result<std::optional<Bytes>> get(BytesView key) const override;
   Result<Values> get_all(std::span<const Bytes> keys) const override;
   Result<void> scan(BytesView first, BytesView last, const Visit& visit) const override;
+  Result<void> scan_reverse(BytesView first, BytesView last, const Visit& visit) const override;
 
  private:
   Result<void> scan_versions(BytesView first, BytesView last, const Visit& visit) const;

@@ -75,6 +75,7 @@ class Operations {
   put(key, value, collection) { return this.#value(Type.PUT_STATE, peer.PutState, { key, value: bytesOf(value), collection }); }
   delete(key, collection) { return this.#value(Type.DEL_STATE, peer.DelState, { key, collection }); }
   purge(key, collection) { return this.#value(Type.PURGE_PRIVATE_DATA, peer.PurgePrivateState, { key, collection }); }
+  async add(key, amount, collection) { return this.put(key, String(Number(await this.get(key, collection)) + amount), collection); }
   putTransient(key, collection) { return this.put(key, this.#transient()[key], collection); }
   async size(key) { return (await this.#ask(Type.GET_STATE, encode(peer.GetState, { key }))).length; }
   fill(key, size) { return this.put(key, Buffer.alloc(size, 'x')); }
