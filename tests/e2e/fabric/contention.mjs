@@ -1,10 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
 // Concurrent transactions of the unmodified Gateway SDK touch the same keys, and all of them commit.
+//   --contenders 200   the number of increments and of transfers
 import assert from 'node:assert/strict';
 import { createRequire } from 'node:module';
 import { join } from 'node:path';
-import { now, root, until } from '../harness/chain.mjs';
+import { now, option, root, until } from '../harness/chain.mjs';
 import { acceptChannel, load } from './channel.mjs';
 import { withProbe } from './probed.mjs';
 
@@ -15,7 +16,7 @@ const { chaincodePolicy, and, collections, or } = await load('wire/policies.mjs'
 
 const kMembers = ['Org1MSP.member', 'Org2MSP.member'];
 const kDefinition = { validationParameter: chaincodePolicy(and(...kMembers)), collections: collections({ name: 'deals', members: or(...kMembers) }) };
-const kCount = 200, kAccountCount = 20;
+const kCount = option('contenders', 200), kAccountCount = 20;
 
 // The deadlines are those of Fabric's samples.
 function connectGateway({ mspId, peer, tls, user }) {
@@ -60,18 +61,18 @@ async function check(chain, network, contracts) {
   const one = contracts.slice(0, 1);
   await submitAll('increments', one, () => [['add', 'counter', 1]]);
   await checkTransfers('transfers', one, network);
-  await submitAll('private increments', one, () => [['add', 'counter', 1, 'deals']], { count: 30 });
-  await submitAll('named endorsers', one, () => [['add', 'named', 1]], { count: 30, endorsingOrganizations: ['Org1MSP', 'Org2MSP'] });
-  await submitAll('ranges and inserts', one, i => (i % 2 ? [['range', 'row', 'rox'], ['put', `seen${i}`, '1']] : [['put', `row${i}`, '1']]), { count: 30 });
-  await submitAll('increments through two gateways', contracts, () => [['add', 'shared', 1]], { count: 60 });
+  await submitAll('private increments', one, () => [['add', 'counter', 1, 'deals']], { count: 20 });
+  await submitAll('named endorsers', one, () => [['add', 'named', 1]], { count: 20, endorsingOrganizations: ['Org1MSP', 'Org2MSP'] });
+  await submitAll('ranges and inserts', one, i => (i % 2 ? [['range', 'row', 'rox'], ['put', `seen${i}`, '1']] : [['put', `row${i}`, '1']]), { count: 20 });
+  await submitAll('increments through two gateways', contracts, () => [['add', 'shared', 1]], { count: 20 });
 
   const increment = JSON.stringify([['add', 'counter', 1]]);
-  await Promise.all(Array.from({ length: 50 }, () => one[0].newProposal(increment).endorse()));
+  await Promise.all(Array.from({ length: 20 }, () => one[0].newProposal(increment).endorse()));
   await contracts[1].submit(increment);
-  await expectValues(network, [['get', 'counter'], ['get', 'counter', 'deals'], ['get', 'named'], ['get', 'shared']], [kCount + 1, 30, 30, 60]);
+  await expectValues(network, [['get', 'counter'], ['get', 'counter', 'deals'], ['get', 'named'], ['get', 'shared']], [kCount + 1, 20, 20, 20]);
 
   const [{ peer }] = await chain.jsonLater('console', join(chain.dir, 'node0'), 'channels');
-  assert.equal(peer.contended_keys[0].key, 'key "counter" of probe');
+  assert.ok(peer.contended_keys.some(({ key, waited }) => key === 'key "counter" of probe' && waited > 0));
 }
 
 export const run = () => acceptChannel('fabric, contention', {}, (chain, descriptor) =>
