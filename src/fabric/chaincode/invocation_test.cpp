@@ -59,10 +59,10 @@ TEST_F(ChaincodeRequests, ReadTheDefinitionWhenTheyUseACollection) {
 }
 
 TEST_F(ChaincodeRequests, IteratorsReturnEveryResult) {
-  constexpr std::size_t kCount = 100'250;
+  constexpr std::size_t kAdded = 100'050, kCount = kAdded + 205;  // The test ledger has 205 keys.
   Invocation invocation = start(ValidationRules::fabric);
   const ViewPtr view = commit_changes(invocation.channel.view, [&](LedgerWriter& writer) {
-    for (std::size_t i = 1; i < kCount; ++i) writer.set_public({{"basic"}, std::to_string(i)}, StateRow{{1, 0}, "{}"});
+    for (std::size_t i = 0; i < kAdded; ++i) writer.set_public({{"basic"}, std::to_string(i)}, StateRow{{1, 0}, "{}"});
   });
   invocation.simulation = std::make_shared<Simulation>(view, "tx");
   StateRequests requests(invocation);

@@ -8,6 +8,7 @@
 
 #include "fabric/ledger/writer.hpp"
 #include "fabric/query/couchdb_value.hpp"
+#include "fabric/query/selector.hpp"
 #include "fabric/wire/envelopes.hpp"
 
 namespace hanse::fabric {

@@ -154,7 +154,7 @@ std::vector<ScanRange> merge(std::vector<ScanRange> ranges, const ScanRange& wit
     ScanRange range = intersect(std::move(whole), within);
     if (!range.contains(range.first)) continue;
     if (merged.empty() || !merged.back().contains(range.first)) merged.push_back(std::move(range));
-    else if (!range.end || merged.back().contains(*range.end)) merged.back().end = range.end;
+    else if (!range.end || !merged.back().contains(*range.end)) merged.back().end = range.end;
   }
   return merged;
 }
