@@ -154,7 +154,8 @@ async function runHistory(chain, seed) {
   for (const i of group.all) assert.match(group.log(i), /the repair needed [1-4] blocks/);
   await runRound(group, random, () => names[random(names.length + 1)]);
   await group.stop(group.all);
-  for (const i of group.all) assert.doesNotMatch(group.log(i), /data\.damaged-|non-voting: /, `node${i} has forgotten its votes`);
+  // A report that there is no quorum does not count, because it also lists peers that wait for their repair.
+  for (const i of group.all) assert.deepEqual(group.log(i).match(/.*(data\.damaged-|this node is non-voting: ).*/g), null, `node${i} has forgotten its votes`);
 }
 
 async function measureCost(chain, count) {
