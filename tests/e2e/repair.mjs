@@ -150,12 +150,13 @@ async function runRound(group, random, chooseDamage) {
 async function runHistory(chain, seed) {
   const group = new Group(chain), random = randomFrom(seed), names = Object.keys(kDamages);
   group.start(group.all);
+  // A node whose ledger is younger than the first block must assume that it has lost its votes.
+  for (const i of group.all) await until(`node${i} is ready`, 60_000, async () => (await get(`${chain.console(i)}/readyz`)).status === 200);
   await runRound(group, random, () => names[0]);
   for (const i of group.all) assert.match(group.log(i), /the repair needed [1-4] blocks/);
   await runRound(group, random, () => names[random(names.length + 1)]);
   await group.stop(group.all);
-  // A report that there is no quorum does not count, because it also lists peers that wait for their repair.
-  for (const i of group.all) assert.deepEqual(group.log(i).match(/.*(data\.damaged-|this node is non-voting: ).*/g), null, `node${i} has forgotten its votes`);
+  for (const i of group.all) assert.deepEqual(group.log(i).match(/.*(data\.damaged-|non-voting: ).*/g), null, `node${i} has forgotten its votes`);
 }
 
 async function measureCost(chain, count) {
