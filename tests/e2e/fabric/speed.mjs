@@ -15,7 +15,7 @@ import { scenario } from '../harness/runner.mjs';
 import { acceptChannel } from './channel.mjs';
 import { withProbe } from './probed.mjs';
 
-const kInFlight = 400, kRate = 100;
+const kInFlight = 400, kRate = 100, kContenders = 200;
 const kFabricDeadlineMs = 180_000;
 
 // Microseconds so far, by the name of the thread.
@@ -70,7 +70,21 @@ async function measure(network, pids) {
   times.sort((a, b) => a - b);
   const [p50, p99] = [0.5, 0.99].map(part => times[Math.floor(times.length * part)]);
   console.log(`${kRate} tx/s in ${pacedBlocks.size} blocks: p50 ${p50.toFixed(1)} ms, p99 ${p99.toFixed(1)} ms, ${pacedCpu.all} µs of CPU per transaction ${JSON.stringify(pacedCpu.threads)}`);
+  await measureContention(network);
   return { cpu, p50 };
+}
+
+// Each client updates one of ten keys, and starts a new transaction as soon as its last one has ended.
+async function measureContention(network) {
+  const began = now(), until = began + option('seconds', 10) * 1000;
+  let validCount = 0, count = 0;
+  await Promise.all(Array.from({ length: kContenders }, async (_, i) => {
+    for (; now() < until; ++count) {
+      const outcome = await network.send(0, network.propose([['add', `counter${i % 10}`, 1]])).catch(error => error);
+      if (outcome.code === 'VALID') ++validCount;
+    }
+  }));
+  console.log(`${kContenders} clients on ten keys: ${(validCount / (now() - began) * 1000).toFixed(1)} valid tx/s; ${validCount} of ${count} are valid`);
 }
 
 // Fabric cuts a block at 500 transactions or after 50 ms. Its gateway's default timeouts of 10 s are too short at full load.
