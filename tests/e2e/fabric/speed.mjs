@@ -61,7 +61,7 @@ async function measure(network, pids) {
   let times;
   const pacedCpu = await cpuForEach(paced.length, pids, async () => {
     times = await Promise.all(paced.map(async (one, i) => {
-      await sleep(start + i * 1000 / kRate - now());
+      await sleep(Math.max(0, start + i * 1000 / kRate - now()));
       const sent = now();
       pacedBlocks.add(valid(await network.send(i % 4, one)));
       return now() - sent;

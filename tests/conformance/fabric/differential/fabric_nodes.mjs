@@ -28,7 +28,9 @@ class FabricNode {
   constructor(command, directory) {
     this.logFile = join(directory, 'log');
     const log = openSync(this.logFile, 'w');
-    this.process = spawn(command[0], command.slice(1), { env: { PATH: process.env.PATH, FABRIC_CFG_PATH: directory }, stdio: ['ignore', log, log] });
+    // An orderer of Fabric 3.1.6 admits only 64 submissions at a time. Earlier ones reject this setting in their file.
+    const env = { PATH: process.env.PATH, FABRIC_CFG_PATH: directory, ORDERER_GENERAL_LIMITS_CONCURRENCY_BROADCASTPREAUTH: '-1' };
+    this.process = spawn(command[0], command.slice(1), { env, stdio: ['ignore', log, log] });
     closeSync(log);
     const kill = () => this.process.kill('SIGKILL');
     process.on('exit', kill);
