@@ -49,6 +49,7 @@ struct PrefetchedTransfers : testing::Test {
   // Returns the number of slots that were read one by one.
   std::size_t run() {
     std::vector<const Transaction*> all;
+    all.reserve(transactions.size());
     for (const Transaction& tx : transactions) all.push_back(&tx);
     SlotPrefetch prefetch(Suite::standard, below, all);
     for (std::uint64_t i = 1; i <= all.size(); ++i) {

@@ -82,6 +82,7 @@ std::move_only_function<void(Result<std::string>)> Session::reply_later(const Ke
   };
 }
 
+// NOLINTBEGIN(clang-analyzer-cplusplus.NewDeleteLeaks): the analyser misses that a callback frees its closure.
 // A rich query may scan the whole state, so it runs off the loop. Each creator gets turns for each chaincode. The job
 // must not be dropped, because the chaincode waits for its response.
 void Session::query(const Key& key, const RunningPtr& running, ShimType type, StateRequests::RichQueryStep step) {
@@ -104,6 +105,7 @@ void Session::query(const Key& key, const RunningPtr& running, ShimType type, St
   };
   context_.queries.post_in_turn(call.chaincode + "/" + call.proposal->signer.creator, std::move(job));
 }
+// NOLINTEND(clang-analyzer-cplusplus.NewDeleteLeaks)
 
 // Logs each missing index once. The query's values stay out of the log, because they can be private.
 void Session::report_missing_index(const Scope& scope, const QueryResults& results) {

@@ -27,7 +27,7 @@ struct QueryRow {
 
 struct QueryResults {
   std::vector<QueryRow> rows;
-  std::string bookmark;  // Resumes after these rows. It is "nil" for an empty first page.
+  std::string bookmark;      // Resumes after these rows. It is "nil" for an empty first page.
   bool is_complete = false;  // True if it is known that no rows follow.
   std::size_t scanned_count = 0;
   // Set if the query needs a full scan or sorting. It has the fields of an index that would help, if there is one.

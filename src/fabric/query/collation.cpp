@@ -38,10 +38,8 @@ const USet* open_contraction_starts() {
   for (std::int32_t item = 0; item < uset_getItemCount(contractions); ++item) {
     std::array<UChar, 64> units{};
     UChar32 first = 0, last = 0;
-    std::int32_t size = uset_getItem(contractions, item, &first, &last, units.data(), units.size(), &status);
-    if (size == 0) continue;
-    U16_BACK_1(units, 0, size);
-    uset_addAllCodePoints(starts, units.data(), size);
+    const std::int32_t size = uset_getItem(contractions, item, &first, &last, units.data(), units.size(), &status);
+    if (size > 0) uset_addAllCodePoints(starts, units.data(), size - (U16_IS_TRAIL(units[size - 1]) ? 2 : 1));
   }
   CHECK(U_SUCCESS(status));
   uset_close(contractions);

@@ -70,7 +70,7 @@ std::vector<Bounds> bounds_of(const Selector& leaf) {
 std::size_t bytes_in(const Conjunctions& all) {
   std::size_t bytes = 0;
   for (const Conjunction& one : all) {
-    bytes += sizeof one;
+    bytes += sizeof(Conjunction);
     for (const auto& [field, bounds] : one)
       bytes += sizeof bounds + field.size() + 2 * bounds.range.first.size() + bounds.range.end.value_or("").size();
   }

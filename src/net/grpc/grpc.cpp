@@ -115,8 +115,9 @@ struct GrpcServer::Impl : std::enable_shared_from_this<Impl> {
 };
 
 Result<std::unique_ptr<GrpcServer>> GrpcServer::start(IoLoop& loop, GrpcServerConfig config, GrpcMethods methods) {
-  auto acceptor = TRY(listen_on(loop, config.address.host, config.address.port));
-  auto impl = std::make_shared<Impl>(loop, std::move(acceptor));
+  auto acceptor = listen_on(loop, config.address.host, config.address.port);
+  if (!acceptor) return pass(acceptor);
+  auto impl = std::make_shared<Impl>(loop, std::move(*acceptor));
   impl->shared = std::make_shared<GrpcShared>(GrpcShared{std::move(config), std::move(methods)});
   impl->sweep();
   impl->accept();

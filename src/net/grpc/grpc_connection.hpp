@@ -79,7 +79,7 @@ class GrpcConnection : public std::enable_shared_from_this<GrpcConnection> {
   Clock::time_point served_at_ = made_at_;
   Clock::time_point received_at_ = made_at_;
   std::optional<Clock::time_point> pinged_at_;  // Set until something is received.
-  std::unordered_set<std::int32_t> served_;  // The open streams that have received a message.
+  std::unordered_set<std::int32_t> served_;     // The open streams that have received a message.
   Shutdown shutdown_ = Shutdown::none;
   Clock::time_point shutdown_step_at_;
   Tcp::socket socket_;

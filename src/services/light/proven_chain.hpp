@@ -93,7 +93,7 @@ class ProvenChain {
   BlockPtr head_;
   std::chrono::steady_clock::time_point head_verified_at_ = std::chrono::steady_clock::now();
   std::optional<std::chrono::steady_clock::time_point> confirmed_at_;
-  std::map<BlockNumber, BlockPtr> headers_;                          // the newest few that were certified
+  std::map<BlockNumber, BlockPtr> headers_;                              // the newest few that were certified
   std::deque<std::pair<BlockPtr, std::shared_ptr<const Body>>> bodies_;  // the last few that were asked for
 };
 

@@ -92,7 +92,7 @@ NodePtr NodeCache::find(BytesView key, const Hash& hash) const {
 std::vector<NodePtr> NodeCache::find_deepest(std::span<const LeafPath> paths, Version version) const {
   std::vector<NodePtr> nodes;
   nodes.reserve(paths.size());
-  for (const auto some : paths | std::views::chunk(kTogether)) {
+  for (const std::span<const LeafPath> some : paths | std::views::chunk(kTogether)) {
     std::array<const LinkedNode*, kTogether> positions, deepest{};
     std::array<std::uint64_t, kTogether> prefixes;
     const std::shared_lock lock(mutex_);
@@ -190,7 +190,7 @@ void NodeCache::add(const TrieDiff& diff) {
     if (!tops_.contains(owner)) nodes_bytes_ += kTopBytes;
     LinkedNode& top = tops_[owner];
     const std::size_t first = replaced.diff->nodes.size();
-    for (const auto some : diff.nodes_of(owner) | std::views::chunk(kTogether)) {
+    for (const std::span<const ListedNode> some : diff.nodes_of(owner) | std::views::chunk(kTogether)) {
       prefixes.clear();
       for (std::size_t i = 0; i < some.size(); ++i) {
         fetch(some[i].node.get(), 2);
