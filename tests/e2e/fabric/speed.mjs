@@ -94,6 +94,9 @@ async function measureFabric(binaries) {
   const timeout = `${kFabricDeadlineMs}ms`;
   const peerOptions = { gateway: { endorsementTimeout: timeout, broadcastTimeout: timeout } };
   return withNetwork(new FabricNetwork(descriptor, { binaries, consensus: 'bft', peerOptions }), async ({ nodes }) => {
+    // From 3.1.6, an orderer admits only 64 submissions at a time. Earlier ones reject the setting.
+    if (fabricVersion(binaries).localeCompare('3.1.6', 'en', { numeric: true }) >= 0)
+      for (const node of nodes) node.options.ordererLimits = { Concurrency: { BroadcastPreAuth: -1 } };
     await Promise.all(nodes.map(node => node.start()));
     const pids = nodes.map(node => node.running.process.pid);
     await withProbe(descriptor, { joins: true, deadlineMs: kFabricDeadlineMs }, network => measure(network, pids));

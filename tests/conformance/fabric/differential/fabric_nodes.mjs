@@ -28,9 +28,7 @@ class FabricNode {
   constructor(command, directory) {
     this.logFile = join(directory, 'log');
     const log = openSync(this.logFile, 'w');
-    // An orderer of Fabric 3.1.6 admits only 64 submissions at a time. Earlier ones reject this setting in their file.
-    const env = { PATH: process.env.PATH, FABRIC_CFG_PATH: directory, ORDERER_GENERAL_LIMITS_CONCURRENCY_BROADCASTPREAUTH: '-1' };
-    this.process = spawn(command[0], command.slice(1), { env, stdio: ['ignore', log, log] });
+    this.process = spawn(command[0], command.slice(1), { env: { PATH: process.env.PATH, FABRIC_CFG_PATH: directory }, stdio: ['ignore', log, log] });
     closeSync(log);
     const kill = () => this.process.kill('SIGKILL');
     process.on('exit', kill);
@@ -94,13 +92,14 @@ export function startPeer(options) {
   return new FabricNode([join(options.binaries, 'peer'), 'node', 'start'], options.directory);
 }
 
-export function writeOrdererConfig({ directory, home, mspId, port, adminPort }) {
+export function writeOrdererConfig({ directory, home, mspId, port, adminPort, ordererLimits }) {
   const ca = [join(home, 'tls/ca.crt')], tls = { Enabled: true, Certificate: join(home, 'tls/server.crt'), PrivateKey: join(home, 'tls/server.key') };
   writeConfig(directory, 'orderer.yaml', {
     General: {
       ListenAddress: '127.0.0.1', ListenPort: port, TLS: { ...tls, RootCAs: ca }, LocalMSPDir: join(home, 'msp'), LocalMSPID: mspId, BCCSP: kSoftwareKeys,
       BootstrapMethod: 'none', // Fabric 2.5 otherwise expects a system channel.
       Cluster: { ClientCertificate: tls.Certificate, ClientPrivateKey: tls.PrivateKey, RootCAs: ca },
+      ...(ordererLimits && { Limits: ordererLimits }),
     },
     FileLedger: { Location: join(directory, 'data') },
     Operations: { ListenAddress: local(0) },
