@@ -359,25 +359,27 @@ Result<std::shared_ptr<const Body>> ProvenChain::body(const Block& block) {
                 block.header.number);
   {
     const std::lock_guard lock(mutex_);
-    for (const auto& [header, known] : bodies_)
-      if (header->hash == block.hash) return known;
+    for (const CachedBody& known : bodies_)
+      if (known.block->hash == block.hash) return known.body;
   }
   auto checked = upstreams_.first<Body>([&](Upstream& upstream) -> Result<Body> {
     auto claimed = is_native_ ? fetch_native_body(upstream, block) : fetch_web3_body(upstream, block);
     return claimed ? check_body(block, std::move(*claimed)) : pass(claimed);
   });
   if (!checked) return fail(Code::unreachable, "{}", checked.error().text);  // never not_found: the block is there
+  CachedBody cached{std::make_shared<const Block>(block), std::make_shared<const Body>(std::move(*checked))};
+  const std::vector<Transaction>& transactions = cached.body->transactions;
+  for (std::size_t i = 0; i < transactions.size(); ++i) cached.indexes.emplace(transactions[i].hash, i);
   const std::lock_guard lock(mutex_);
   if (bodies_.size() == kBodiesKept) bodies_.pop_front();
-  return bodies_.emplace_back(std::make_shared<const Block>(block), std::make_shared<const Body>(std::move(*checked)))
-      .second;
+  return bodies_.emplace_back(std::move(cached)).body;
 }
 
 std::optional<Included> ProvenChain::find_in_bodies(const Hash& hash) {
   const std::lock_guard lock(mutex_);
-  for (const auto& [block, body] : bodies_)
-    for (const auto& [tx, receipt] : std::views::zip(body->transactions, body->receipts))
-      if (tx.hash == hash) return Included{block, tx, receipt};
+  for (const auto& [block, body, indexes] : bodies_)
+    if (const auto found = indexes.find(hash); found != indexes.end())
+      return Included{block, body->transactions[found->second], body->receipts[found->second]};
   return std::nullopt;
 }
 

@@ -63,6 +63,12 @@ class ProvenChain {
   Result<Included> transaction(const Hash& hash);                // Fails with not_found if no upstream has it.
 
  private:
+  struct CachedBody {
+    BlockPtr block;
+    std::shared_ptr<const Body> body;
+    std::map<Hash, std::size_t> indexes;  // Of its transactions.
+  };
+
   Request proof_request(std::string_view subject, std::string_view block, Epoch first_epoch) const;
   Result<proof::Proof> parse(std::string_view text) const;
   Result<proof::Proof> fetch_proof(Upstream& upstream, std::string_view subject, std::string_view block);
@@ -93,8 +99,8 @@ class ProvenChain {
   BlockPtr head_;
   std::chrono::steady_clock::time_point head_verified_at_ = std::chrono::steady_clock::now();
   std::optional<std::chrono::steady_clock::time_point> confirmed_at_;
-  std::map<BlockNumber, BlockPtr> headers_;                              // the newest few that were certified
-  std::deque<std::pair<BlockPtr, std::shared_ptr<const Body>>> bodies_;  // the last few that were asked for
+  std::map<BlockNumber, BlockPtr> headers_;  // the newest few that were certified
+  std::deque<CachedBody> bodies_;            // the last few that were asked for
 };
 
 }  // namespace hanse::light
