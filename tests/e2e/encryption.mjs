@@ -289,6 +289,13 @@ async function changedByte(chain, nodes, i) {
   console.log('a changed byte is named; the store that replaces it is encrypted too');
 }
 
+async function untilVoting(chain, i) {
+  const client = new Client(chain.web3(0), accounts[1]);
+  const metrics = async () => (await fetch(`${chain.console(i)}/metrics`)).text();
+  await until(`node${i} votes again`, 60_000, async () => /^hanse_votes_sent_total\S* [1-9]/m.test(await metrics()));
+  await client.stop();
+}
+
 // Random input makes the newest file of transactions the largest one.
 async function patchedTable(chain, nodes, i) {
   const sender = accounts[7], first = Number(await rpc(chain.web3(i), 'eth_getTransactionCount', sender.address, 'latest'));
@@ -315,6 +322,7 @@ async function aNewChain(chain) {
   await rotateUnderLoad(chain, nodes);
   await patchedTable(chain, nodes, 2);
   await changedByte(chain, nodes, 1);
+  await untilVoting(chain, 1);   // A restored node has no votes either, and a quorum needs three.
   await kill(nodes[0], 'SIGTERM');
   renameSync(dataOf(chain, 0), join(outside, 'lost'));
   await does('restore', backup, nodeOf(chain, 0));
