@@ -13,7 +13,7 @@ from collections.abc import Iterator
 from together import included_by
 
 BASE = "44a8218"
-RECENT_COMMITS = 100
+RECENT_SECONDS = 12 * 3600
 NOT_AN_INCLUDE = "^([^#]|#[^i]|#i[^n])"
 
 
@@ -57,21 +57,23 @@ def new_files(root: pathlib.Path) -> list[str]:
     return sorted(name for name in {*added, *untracked} if (root / name).is_file())
 
 
-def changed_files(root: pathlib.Path) -> set[str]:
-    """Returns the files that differ from the last release, or that one of the latest commits has changed.
-
-    The second set matters when a release has just been recorded: the record must not exempt what lands with it.
-    A move, or an edit of only #include lines, is not a change."""
+def last_release(root: pathlib.Path) -> str:
     releases = {path.read_text().strip() for path in root.glob("tests/released/*/commit")}
     distances = {name: int(git_output(root, "rev-list", "--count", f"{name}..HEAD")) for name in releases
                  if git(root, "merge-base", "--is-ancestor", name, "HEAD").returncode == 0}
     if not distances:
         raise SystemExit("cannot tell which files have changed: the history has no release of tests/released")
-    newest = min(distances, key=lambda name: distances[name])
-    recent = git_output(root, "rev-list", f"-{RECENT_COMMITS}", "HEAD").split()
+    return min(distances, key=lambda name: distances[name])
+
+
+def changed_files(root: pathlib.Path, base: str = "HEAD") -> set[str]:
+    """Returns the files that differ from `base`, or that a commit has changed within RECENT_SECONDS before HEAD.
+
+    A move, or an edit of only #include lines, is not a change."""
+    since = int(git_output(root, "log", "-1", "--format=%ct")) - RECENT_SECONDS
     edits = ["--name-only", "-M", f"-G{NOT_AN_INCLUDE}"]
-    listings = [git_output(root, "diff", *edits, newest, "--"),
-                git_output(root, "log", "--format=", "--no-walk", "-m", *edits, *recent),
+    listings = [git_output(root, "diff", *edits, base, "--"),
+                git_output(root, "log", "--format=", "-m", f"--max-age={since}", *edits),
                 git_output(root, "ls-files", "-o", "--exclude-standard")]
     return {name for listing in listings for name in listing.splitlines()}
 
