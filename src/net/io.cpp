@@ -33,6 +33,7 @@ void IoLoop::stop() {
 void IoLoop::post(Task task) { asio::post(context_->io, std::move(task)); }
 
 void IoLoop::run_and_wait(Task task) {
+  if (is_current()) return task();
   std::packaged_task<void()> awaited(std::move(task));
   const std::future<void> done = awaited.get_future();
   post(std::move(awaited));

@@ -202,7 +202,7 @@ void Endorser::process(const ProposalPtr& proposal, std::uint64_t height, bool o
   };
   const SignedProposal& sent = proposal->signed_proposal;
   service.signatures.check(
-      msps, proposal->signer.creator, {sent.proposal}, sent.signature,
+      msps, proposal->signer.creator, {proposal, &sent.proposal}, sent.signature,
       [this, proposal, channel, config, &msps, height, only_evaluates, name = std::move(*name),
        requester = std::move(requester), gate = std::move(gate),
        then = std::move(counted)](const IdentityPtr& creator) mutable {
@@ -368,27 +368,26 @@ void Endorser::endorse(const Invocation& invocation, Completion completion, Endo
 
 void Endorser::sign(ProposalResponse response, Endorsed then) {
   const PeerContext& context = peer_.context();
-  const Identity& own = context.signer.identity();
-  const std::string message = response.payload + own.serialized;
-  auto finish = [&context, &own, response = std::move(response),
-                 then = std::move(then)](const Result<std::string>& signature) mutable {
-    if (!signature) {  // With this code, a gateway tries another peer. The token's own error is for the operator.
-      then(fail(Code::rate_limited, "the peer's PKCS#11 token is unavailable or overloaded"));
-      return;
-    }
-    response.version = 1;
-    response.endorsement = {own.serialized, *signature};
-    if (own.p256_key) context.service.signatures.cache().add({own, {response.payload, own.serialized}, *signature});
-    then(std::move(response));
-  };
-  if (!context.signer.is_in_token()) {
-    finish(context.signer.try_sign({message}));
-    return;
-  }
-  context.signer.sign_async(
-      {message}, [&loop = context.service.loop, finish = std::move(finish)](Result<std::string> signature) mutable {
-        loop.post([finish = std::move(finish), signature = std::move(signature)]() mutable { finish(signature); });
+  const std::string& own = context.signer.identity().serialized;
+  auto message = endorsed_message(response.payload, own);
+  context.service.signatures.sign(
+      context.signer, std::move(message),
+      [&own, response = std::move(response), then = std::move(then)](Result<std::string> signature) mutable {
+        if (!signature) {  // With this code, a gateway tries another peer. The token's own error is for the operator.
+          then(fail(Code::rate_limited, "the peer's PKCS#11 token is unavailable or overloaded"));
+          return;
+        }
+        response.version = 1;
+        response.endorsement = {own, std::move(*signature)};
+        then(std::move(response));
       });
+}
+
+SignatureQueue::Message endorsed_message(std::string_view payload, std::string_view endorser) {
+  auto message = std::make_shared<std::string>();
+  message->reserve(payload.size() + endorser.size());
+  message->append(payload).append(endorser);
+  return message;
 }
 
 }  // namespace hanse::fabric

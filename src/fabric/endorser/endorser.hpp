@@ -63,4 +63,7 @@ class Endorser {
   std::size_t running_count_ = 0;
 };
 
+// Returns the bytes that an endorsement signs.
+SignatureQueue::Message endorsed_message(std::string_view payload, std::string_view endorser);
+
 }  // namespace hanse::fabric

@@ -73,7 +73,8 @@ class Endorsements : public testing::Test {
   Registry metrics_;
   SignatureCache cache_;
   net::IoLoop loop_;
-  SignatureQueue signatures_{loop_, cache_};
+  const RevokedCertificates revoked_;
+  SignatureQueue signatures_{loop_, threads_, cache_, revoked_};
   ChannelDatabases databases_{loop_, {}};
   const ServiceContext node_{loop_, signatures_, databases_, metrics_};
   Dialer dialer_{loop_, {}, {{"localhost:1", ""}}};  // The orderer has no address, so the peer opens no connection.

@@ -217,7 +217,7 @@ class PlannerHost : public std::enable_shared_from_this<PlannerHost> {
   void perform(const Planner::Verify& verify) {
     const auto& [endorser, signature] = verify.endorsement;
     context_.service.signatures.check(
-        *channel_.config()->msps, endorser, {verify.payload, endorser}, signature,
+        *channel_.config()->msps, endorser, endorsed_message(verify.payload, endorser), signature,
         tracked([this, peer = verify.peer](IdentityPtr signer) { step(Planner::Verified{peer, std::move(signer)}); }));
   }
 

@@ -155,7 +155,7 @@ void Gateway::authorise(const GrpcStreamPtr& stream, const SignedRequest& reques
     return stream->finish({GrpcCode::permission_denied,
                            fmt::format("Failed to get policy manager for channel [{:.300}]", printable(channel_id))});
   peer_.context().service.signatures.check(
-      *channel->config()->msps, identity, {request.request}, request.signature,
+      *channel->config()->msps, identity, std::make_shared<std::string>(request.request), request.signature,
       [stream, channel, resource, then = std::move(then)](const IdentityPtr& signer) mutable {
         const auto may = channel->config()->check_access(resource, kReaders, signer);
         if (!may) stream->finish({GrpcCode::permission_denied, may.error().text});

@@ -38,6 +38,18 @@ Result<void> check_writer(const ChannelConfig& config, const Envelope& envelope,
   return {};
 }
 
+struct BorrowedPayload {
+  std::optional<Header> header;
+  std::string_view data;
+  static void fields(auto& self, auto&& field) { field(1, self.header), field(2, self.data); }
+};
+
+// Avoids copying the data, which can be large.
+bool is_canonical_payload(std::string_view bytes, const OpenedPayload& payload) {
+  return bytes.starts_with(encode(BorrowedPayload{payload.header})) &&
+         bytes.size() == protobuf::encoded_size(BorrowedPayload{payload.header, payload.data});
+}
+
 // An orderer that replaced one of Fabric's may have Fabric's peers, which an unprepared channel could stop.
 Result<void> check_channel_after_handover(const ChannelConfig& config) {
   if (config.has_capability(kFabricRulesCapability) && config.has_capability(kFabricPeersCapability)) return {};
@@ -61,11 +73,12 @@ void Orderer::start() {
 }
 
 void Orderer::tick() {
-  waiting_count_ = 0;
+  std::size_t waiting_count = 0;
   for (const auto& [id, channel] : channels_) {
     channel->tick();
-    waiting_count_ += channel->waiting_count();
+    waiting_count += channel->waiting_count();
   }
+  waiting_count_ = waiting_count;
   is_ticking_ = !channels_.empty();
   if (is_ticking_) context_.service.loop.after(kTickEvery, [this] { tick(); });
 }
@@ -133,7 +146,7 @@ Result<std::string> Orderer::admit(const OrderedChannel& channel, const ChannelC
       return fail(Code::bad_request, "could not determine channel ID: {}", opened.error().text);
   if (type != HeaderType::config_update) {
     if (config.is_in_maintenance) return fail(Code::unreachable, "normal transactions are rejected: maintenance mode");
-    if (may && encode(Payload{payload.header, payload.data}) != envelope.payload)
+    if (may && !is_canonical_payload(envelope.payload, payload))
       return fail(Code::bad_request, "the payload has fields other than header and data");
     return may ? Result<std::string>(encode(envelope)) : pass(may);
   }
@@ -170,7 +183,7 @@ void Orderer::broadcast(Envelope envelope, std::move_only_function<void(Broadcas
         {Status::service_unavailable, "the channel is not running on this orderer: " + channel->status().problem});
   const auto opened = std::make_shared<std::pair<Envelope, OpenedPayload>>(std::move(envelope), std::move(*payload));
   context_.service.signatures.check(
-      *config->msps, opened->second.signer.creator, {opened->first.payload}, opened->first.signature,
+      *config->msps, opened->second.signer.creator, {opened, &opened->first.payload}, opened->first.signature,
       [this, channel, config, opened, reply = std::move(reply)](const IdentityPtr& writer) mutable {
         auto admitted = admit(*channel, *config, opened->first, opened->second, writer);
         if (!admitted) return reply(response_to(pass(admitted)));

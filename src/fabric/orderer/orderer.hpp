@@ -2,6 +2,8 @@
 // Copyright the Hanse authors
 // The ordering service of a node: its channels, and the admission of envelopes. Use it only on the loop.
 #pragma once
+#include <atomic>
+
 #include "fabric/orderer/ordered_channel.hpp"
 #include "fabric/wire/envelopes.hpp"
 #include "net/http/http_message.hpp"
@@ -24,7 +26,7 @@ class Orderer {
   Result<void> remove(const std::string& channel_id);
   std::shared_ptr<OrderedChannel> find(const std::string& channel_id) const;
   const Channels& channels() const { return channels_; }
-  // Returns the number of envelopes that were waiting for a block at the last tick.
+  // Returns the number of envelopes that were waiting for a block at the last tick. Thread-safe.
   std::size_t waiting_count() const { return waiting_count_; }
   // Fails with refused unless the verified TLS certificate is an administrator's or has this orderer's own key.
   Result<void> check_administrator(const net::TlsPeer& client) const;
@@ -42,7 +44,7 @@ class Orderer {
 
   OrdererContext context_;
   Channels channels_;
-  std::size_t waiting_count_ = 0;
+  std::atomic<std::size_t> waiting_count_ = 0;
   bool is_ticking_ = false;
 };
 

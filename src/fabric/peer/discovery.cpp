@@ -177,7 +177,7 @@ std::string PeerDiscovery::signed_message(std::string data) const {
 }
 
 void PeerDiscovery::open(std::string_view message, const Hash* shown, Opened then) const {
-  const auto envelope = decode<Envelope>(message);
+  auto envelope = decode<Envelope>(message);
   auto payload = envelope ? open_payload(envelope->payload) : pass(envelope);
   const bool needs_binding = shown && !context_.dialer.certificate_hash().empty();
   if (!payload || payload->channel.type != kPeerMessage || payload->channel.channel_id != config_->id ||
@@ -185,7 +185,8 @@ void PeerDiscovery::open(std::string_view message, const Hash* shown, Opened the
       (needs_binding && payload->channel.tls_cert_hash != as_text(*shown)) || (needs_binding && shown->is_zero()))
     return then(nullptr, "");
   context_.service.signatures.check(
-      *config_->msps, payload->signer.creator, {envelope->payload}, envelope->signature,
+      *config_->msps, payload->signer.creator, std::make_shared<std::string>(std::move(envelope->payload)),
+      envelope->signature,
       [config = config_, data = std::move(payload->data), then = std::move(then)](const IdentityPtr& sender) mutable {
         if (is_channel_peer(*config, sender, wall_ms())) then(sender, std::move(data));
         else then(nullptr, "");

@@ -174,7 +174,7 @@ class RunningOrderer final : public RunningChannel {
 
   Result<std::optional<LedgerFacts>> inspect() override {
     std::optional<LedgerFacts> facts;
-    service_.loop.run_and_wait([&] {
+    roles_.run_and_wait([&] {
       const auto channel = roles_.orderer->find(id_);
       if (channel && channel->consenter() && !channel->onboarding_config()) facts = facts_of(*channel->consenter());
     });
@@ -225,7 +225,7 @@ class RunningOrderer final : public RunningChannel {
   Result<Value> with_blocks(const std::stop_token& stop, const std::function<Result<Value>(OrderedBlocks&)>& use) {
     TRY(check_running(stop));
     Result<Value> result = fail(Code::unreachable, "the orderer has closed the channel");
-    service_.loop.run_and_wait([&] {
+    roles_.orderer_loop.run_and_wait([&] {
       const auto channel = roles_.orderer->find(id_);
       if (!channel || !channel->consenter()) return;
       if (!store_) store_ = channel->store();

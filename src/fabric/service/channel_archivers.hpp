@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
 // Applies [archive] to the channels of a node's peer and orderer, with one archiver for each database. The archivers'
-// threads do the file I/O. They reach an orderer's database only through the loop, one block at a time, and write to a
+// threads do the file I/O. They reach an orderer's database only through its loop, one block at a time, and write to a
 // peer's database only through its committer.
 #pragma once
 
@@ -12,10 +12,11 @@ namespace hanse::fabric {
 
 class ChannelArchivers {
  public:
+  // `service` is the peer's.
   ChannelArchivers(const ServiceContext& service, Roles roles, node::archive::ArchiverContext context)
       : service_(service), roles_(roles), context_(std::move(context)) {}
 
-  // Call these functions on the loop. Destroy the object on another thread, while the loop still runs.
+  // Call these functions within Roles::run_and_wait(). Destroy the object outside it, while the loops still run.
   void update();  // Starts the archivers of new channels.
   void add_problems(ChannelProblems& problems) const;
 

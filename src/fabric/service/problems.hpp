@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// Finds problems of running channels and reports them in the log and the metrics. Use it only on the loop.
+// Finds problems of running channels and reports them in the log and the metrics. Use it within Roles::run_and_wait().
 #pragma once
 
 #include "fabric/orderer/orderer.hpp"
@@ -13,7 +13,14 @@
 namespace hanse::fabric {
 
 struct Roles {
-  net::IoLoop& loop;
+  // Runs the task while neither loop does anything else, so that it may use both roles. The orderer's loop must not
+  // call this.
+  void run_and_wait(net::Task task) const {
+    peer_loop.run_and_wait([&] { orderer_loop.run_and_wait(std::move(task)); });
+  }
+
+  net::IoLoop& peer_loop;
+  net::IoLoop& orderer_loop;
   const Peer* peer;  // Each pointer is null if the node lacks that role.
   const Orderer* orderer;
 };
@@ -48,7 +55,7 @@ class ProblemReport {
   std::size_t channel_count_ = 0;
 };
 
-// Decides whether a load balancer may send a channel's clients to this node. Use it only on the loop.
+// Decides whether a load balancer may send a channel's clients to this node.
 class Readiness {
  public:
   // `certificates` must outlive this object.

@@ -10,6 +10,7 @@
 #include "base/text_encoding.hpp"
 #include "fabric/discovery/discovery_service.hpp"
 #include "fabric/gateway/gateway.hpp"
+#include "fabric/orderer/local_orderer.hpp"
 #include "fabric/peer/snapshot_service.hpp"
 #include "fabric/service/backup.hpp"
 #include "fabric/service/channel_archivers.hpp"
@@ -42,23 +43,63 @@ Result<void> check_same_channel(const BlockSource* joined, const Block& block) {
               block.header.number);
 }
 
+// A loop pauses for about one step per queued request, so pauses cost a busy node no more than its work does.
+std::chrono::microseconds rest_for(std::size_t queued_count) {
+  constexpr std::size_t kQueuedMin = 8, kQueuedMax = 150;
+  return std::chrono::microseconds(queued_count < kQueuedMin ? 0 : 20 * std::min(queued_count, kQueuedMax));
+}
+
+// What the loops of the two roles have in common.
+struct SharedByRoles {
+  node::Runtime& runtime;
+  Registry& metrics;
+  Log log;
+  std::int64_t time_window_ms;
+  ChannelMemory memory;
+  std::optional<Replication> replication;
+  SignatureCache cache = {};
+  RevokedCertificates revoked = {};  // Changes only within Roles::run_and_wait().
+};
+
+// The thread of a peer or an orderer, and what may be used only on that thread.
+struct RoleLoop {
+  RoleLoop(const char* name, SharedByRoles& shared, const net::Rest& rest)
+      : io(1, rest),
+        signatures(loop, shared.runtime, shared.cache, shared.revoked),
+        databases(loop, shared.memory, shared.replication),
+        service{loop, signatures, databases, shared.metrics, shared.log, shared.time_window_ms},
+        name(name) {}
+
+  void name_thread() {
+    loop.run_and_wait([this] { ::pthread_setname_np(::pthread_self(), name); });
+  }
+
+  net::IoPool io;
+  net::IoLoop& loop = io.at(0);
+  SignatureQueue signatures;
+  ChannelDatabases databases;
+  const ServiceContext service;
+  const char* const name;
+};
+
 }  // namespace
 
+// Its functions run within Roles::run_and_wait(), unless they are thread-safe.
 struct Service::Impl {
   Impl(Settings read, ChannelMemory memory, std::optional<Replication> replication, node::Runtime& runtime,
        Registry& metrics, const Log& log)
       : settings(std::move(read)),
         runtime(runtime),
-        databases(loop, memory, std::move(replication)),
-        service{loop, signatures, databases, metrics, log, settings.time_window_s * 1000} {}
+        shared{runtime, metrics, log, settings.time_window_s * 1000, memory, std::move(replication)} {}
 
-  // Once the loop has stopped, this thread can safely destroy the remaining members.
+  // Once the loops have stopped, this thread can safely destroy the remaining members.
   ~Impl() {
-    std::unique_ptr<ChannelArchivers> stopping;  // Their threads need the loop until they have ended.
-    loop.run_and_wait([&] { stopping = std::move(archivers); });
+    std::unique_ptr<ChannelArchivers> stopping;  // Their threads need the loops until they have ended.
+    of_peer.loop.run_and_wait([&] { stopping = std::move(archivers); });
     stopping.reset();
     admin_server.reset();
-    io.stop();
+    of_peer.io.stop();  // It may be waiting for the orderer's loop.
+    of_orderer.io.stop();
     queries_stop.request_stop();
     queries.reset();
     orderer.reset();
@@ -83,19 +124,22 @@ struct Service::Impl {
     lock.unlock();
     reply(std::move(found));
   }
-  Roles roles() const { return {loop, peer ? &*peer : nullptr, orderer ? &*orderer : nullptr}; }
-  std::chrono::microseconds rest() const;
+  Roles roles() const {
+    return {of_peer.loop, of_orderer.loop, peer ? &*peer : nullptr, orderer ? &*orderer : nullptr};
+  }
+  std::size_t waiting_count() const { return orderer ? orderer->waiting_count() : 0; }
 
   const Settings settings;
   node::Runtime& runtime;
-  SignatureCache cache;
-  net::IoPool io{1, [this] { return rest(); }};
-  net::IoLoop& loop = io.at(0);
-  SignatureQueue signatures{loop, cache};
-  ChannelDatabases databases;
-  const ServiceContext service;
+  SharedByRoles shared;
+  RoleLoop of_peer{"peer", shared,
+                   [this] { return rest_for(waiting_count() + (endorser ? endorser->running_count() : 0)); }};
+  RoleLoop of_orderer{"orderer", shared, [this] { return rest_for(waiting_count()); }};
+  const ServiceContext& service = of_peer.service;
+  ChannelDatabases& databases = of_peer.databases;
   std::optional<Dialer> orderer_dialer, peer_dialer;
   std::optional<Orderer> orderer;
+  std::optional<LocalOrderer> local_orderer;  // Set if the node has both roles.
   std::stop_source queries_stop;
   std::unique_ptr<node::Jobs> queries;
   std::optional<Chaincodes> chaincodes;
@@ -114,7 +158,7 @@ struct Service::Impl {
   std::unique_ptr<net::HttpServer> admin_server;
   const std::vector<CertificateValidity> certificates = certificate_validities(settings);
   Marks marks{settings.files};
-  RevocationWatch revocations{settings.files.folder, signatures.revoked()};
+  RevocationWatch revocations{settings.files.folder, shared.revoked};
   std::vector<port::Problem> rejections;  // One for each rejected join block.
   ProblemReport report{service.metrics, service.log};
   Readiness readiness{certificates};
@@ -122,13 +166,6 @@ struct Service::Impl {
   std::vector<port::Problem> problems;
   std::map<std::string, std::string> why_not_ready;  // of every channel
 };
-
-// The loop pauses for about one step per queued request, so pauses cost a busy node no more than its work does.
-std::chrono::microseconds Service::Impl::rest() const {
-  constexpr std::size_t kLineMin = 8, kLineMax = 150;
-  const std::size_t line = (endorser ? endorser->running_count() : 0) + (orderer ? orderer->waiting_count() : 0);
-  return std::chrono::microseconds(line < kLineMin ? 0 : 20 * std::min(line, kLineMax));
-}
 
 // After a takeover, a hung primary may still hold the ports, or a floating address may not have moved yet. That must
 // not keep the node's groups from running, so poll() tries again.
@@ -145,6 +182,7 @@ Result<void> Service::Impl::listen(GrpcPort port, net::HostPort address, std::sh
   config.address = std::move(address);
   config.tls = std::move(tls);
   return open_port([this, port, config = std::move(config), methods = std::move(methods)]() -> Result<void> {
+    net::IoLoop& loop = port == GrpcPort::orderer ? of_orderer.loop : of_peer.loop;
     auto server = TRY(net::GrpcServer::start(loop, config, methods));
     servers[port] = std::move(server);
     return {};
@@ -155,8 +193,8 @@ Result<void> Service::Impl::start_orderer() {
   const auto own = TRY(read_orderer_credentials(settings));
   for (const std::string& warning : own.warnings) service.log.warn("{}", warning);
   revocations.add_organisation(own.msp.config(), settings.orderer->msp_folder, own.admin_tls->files().authorities.text);
-  orderer_dialer.emplace(loop, own.tls, settings.reached_at);
-  orderer.emplace(OrdererContext{service,
+  orderer_dialer.emplace(of_orderer.loop, own.tls, settings.reached_at);
+  orderer.emplace(OrdererContext{of_orderer.service,
                                  runtime,
                                  *orderer_dialer,
                                  {own.signer, own.by_tls},
@@ -169,14 +207,18 @@ Result<void> Service::Impl::start_orderer() {
       {.host = settings.listen_host, .port = settings.admin_port, .tls = own.admin_tls, .plain = net::Plain::none},
       settings.limits);
   const auto serve_admin = [this](const net::HttpRequest& request, net::HttpReply reply) {
-    answer_participation(*orderer, request, [this, reply = std::move(reply)](net::HttpResponse response) mutable {
-      databases.when_replicated(
+    auto reply_later = [this, reply = std::move(reply)](net::HttpResponse response) mutable {
+      of_orderer.databases.when_replicated(
           [reply = std::move(reply), response = std::move(response)]() mutable { reply(std::move(response)); });
+    };
+    roles().run_and_wait([&] {
+      answer_participation(*orderer, request, std::move(reply_later));
+      if (local_orderer) local_orderer->update();
+      update_marks();
     });
-    update_marks();
   };
   const auto open_admin_port = [=, this]() -> Result<void> {
-    admin_server = TRY(net::HttpServer::start(io, admin_config, serve_admin));
+    admin_server = TRY(net::HttpServer::start(of_peer.io, admin_config, serve_admin));
     return {};
   };
   TRY(open_port(open_admin_port));
@@ -194,19 +236,17 @@ Result<void> Service::Impl::start_peer() {
                              Completed completed) {
     endorser->invoke_for(caller, name, std::move(input), std::move(completed));
   };
-  const auto own_orderer = [this](const std::string& id) -> SourcePtr {
-    const auto channel = orderer ? orderer->find(id) : nullptr;
-    return channel && channel->is_ordering() ? channel : nullptr;
-  };
+  if (orderer) local_orderer.emplace(*orderer, of_orderer.loop, of_peer.loop, runtime).update();
+  const auto own_orderer = [this](const std::string& id) { return local_orderer ? local_orderer->find(id) : nullptr; };
   queries = runtime.client_jobs();
   chaincodes.emplace(ChaincodeSettings{fs::absolute(settings.files.packages_folder()), settings.peer->msp_id,
                                        fmt::format("{}:{}", kChaincodeHost, settings.chaincode_port), own.tls,
                                        settings.variables, settings.builds_chaincode, settings.is_development,
                                        settings.chaincode_timeout_ms, settings.builders},
-                     SessionContext{loop, runtime, *queries, queries_stop.get_token(), invoke},
+                     SessionContext{of_peer.loop, runtime, *queries, queries_stop.get_token(), invoke},
                      service.log.with("chaincode"));
   TRY(open_port([this] { return chaincodes->start(); }));
-  peer_dialer.emplace(loop, own.tls, settings.reached_at);
+  peer_dialer.emplace(of_peer.loop, own.tls, settings.reached_at);
   peer.emplace(PeerContext{service, runtime, *peer_dialer, *chaincodes, own.signer,
                            settings.files.role_folder(node::kPeerRole), settings.peer_address, settings.bootstrap,
                            own_orderer, settings.peer->requires_client_auth, settings.files.snapshots_folder(),
@@ -214,8 +254,9 @@ Result<void> Service::Impl::start_peer() {
                            settings.internal_address, settings.private_push_timeout, settings.has_couchdb_reads},
                std::move(own.msp));
   endorser.emplace(*peer);
-  gateway.emplace(*peer, *endorser,
-                  [this](Envelope envelope, auto reply) { orderer->broadcast(std::move(envelope), std::move(reply)); });
+  gateway.emplace(*peer, *endorser, [this](Envelope envelope, auto reply) {
+    local_orderer->broadcast(std::move(envelope), std::move(reply));
+  });
   net::GrpcMethods methods = peer->methods();
   methods.merge(endorser->methods());
   methods.merge(gateway->methods());
@@ -241,6 +282,7 @@ Result<void> Service::Impl::join(const std::string& block_file) {
   if (orders) TRY(check_same_channel(orderer->find(config->id).get(), block));
   if (peers) TRY(check_same_channel(peer->find(config->id), block));
   if (orders && !orderer->find(config->id)) TRY(orderer->join(block));
+  if (local_orderer) local_orderer->update();
   if (peers && !peer->find(config->id)) TRY(peer->join(block));
   return {};
 }
@@ -343,6 +385,7 @@ ChannelProblems Service::Impl::find_problems() const {
 
 void Service::Impl::poll() {
   for (BusyPort& port : std::exchange(busy_ports, {})) std::ignore = open_port(std::move(port.open));
+  if (local_orderer) local_orderer->update();
   join_waiting();
   update_marks();
   update_client_trust();
@@ -358,7 +401,7 @@ void Service::Impl::poll() {
   const std::lock_guard lock(problems_mutex);
   problems = std::move(found);
   why_not_ready = std::move(reasons);
-  loop.after(kPollInterval, [this] { poll(); });
+  of_peer.loop.after(kPollInterval, [this] { roles().run_and_wait([this] { poll(); }); });
 }
 
 Result<std::unique_ptr<Service>> Service::start(const std::string& node_folder, ChannelMemory memory,
@@ -372,8 +415,9 @@ Result<std::unique_ptr<Service>> Service::start(const std::string& node_folder, 
   const node::archive::ArchiverContext archiving{archive, is_encrypted ? node::keys_file_in(node_folder) : "", metrics,
                                                  log.with("archive")};
   Result<void> started;
-  impl->loop.run_and_wait([&] {
-    ::pthread_setname_np(::pthread_self(), "fabric");
+  impl->of_peer.name_thread();
+  impl->of_orderer.name_thread();
+  impl->roles().run_and_wait([&] {
     if (impl->settings.orderer) started = impl->start_orderer();
     if (started && impl->settings.peer) started = impl->start_peer();
     if (started && archive.is_enabled())
@@ -398,7 +442,7 @@ std::string Service::why_not_ready(const std::string& channel_id) const {
 }
 
 void Service::begin_handover() {
-  impl_->loop.run_and_wait([this] {
+  impl_->of_orderer.loop.run_and_wait([this] {
     if (!impl_->orderer) return;
     for (const auto& [id, channel] : impl_->orderer->channels()) channel->begin_handover();
   });
@@ -406,7 +450,7 @@ void Service::begin_handover() {
 
 bool Service::has_handed_over() const {
   bool is_complete = true;
-  impl_->loop.run_and_wait([&] {
+  impl_->of_orderer.loop.run_and_wait([&] {
     if (!impl_->orderer) return;
     for (const auto& [id, channel] : impl_->orderer->channels()) is_complete &= channel->has_handed_over();
   });
@@ -415,7 +459,7 @@ bool Service::has_handed_over() const {
 
 Result<void> Service::copy_stores(const std::string& to) const {
   OpenStores open;
-  impl_->loop.run_and_wait([&] {
+  roles().run_and_wait([&] {
     open = impl_->open_stores();
     if (!impl_->databases.is_replicated()) return;
     // The pair also holds the databases of channels that are not running.

@@ -27,11 +27,11 @@ class Service {
                                                 const node::ArchiveConfig& archive = {});
   ~Service();
 
-  // The peer and the orderer live as long as the service. Access them only on Roles::loop.
+  // The peer and the orderer live as long as the service. Access them only within Roles::run_and_wait().
   Roles roles() const;
   port::Caller<port::HealthPort> health();  // Thread-safe. The result must not outlive the service.
   std::string why_not_ready(const std::string& channel_id) const;  // Returns one line per reason. Thread-safe.
-  // Copies the databases for a backup, like fabric::copy_stores(). Must not be called on the service's own thread.
+  // Copies the databases for a backup, like fabric::copy_stores(). Must not be called on the service's own threads.
   Result<void> copy_stores(const std::string& to) const;
   // Prepares the orderer's channels for a shutdown (group::BeginHandover). The same threading rule applies to both.
   void begin_handover();

@@ -80,7 +80,7 @@ class Delivery : public std::enable_shared_from_this<Delivery> {
     if (is_busy_) return;
     if (requests_.empty()) return has_all_ ? stream_->finish() : void();
     is_busy_ = true;
-    const auto envelope = decode<Envelope>(requests_.front());
+    auto envelope = decode<Envelope>(requests_.front());
     requests_.pop_front();
     auto payload = envelope ? open_payload(envelope->payload) : pass(envelope);
     if (!payload || !service_.is_timely(payload->channel) || !is_bound(payload->channel))
@@ -93,7 +93,8 @@ class Delivery : public std::enable_shared_from_this<Delivery> {
     seek_ = *seek;
     if (rules_.starts_at_request_time) start_at(*payload->channel.timestamp, *source);
     service_.signatures.check(
-        *source->config()->msps, payload->signer.creator, {envelope->payload}, envelope->signature,
+        *source->config()->msps, payload->signer.creator, std::make_shared<std::string>(std::move(envelope->payload)),
+        envelope->signature,
         [self = shared_from_this(), source](IdentityPtr signer) { self->begin(source, std::move(signer)); });
   }
 

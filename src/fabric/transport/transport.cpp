@@ -15,23 +15,6 @@ std::int64_t wall_ms() {
   return std::chrono::floor<std::chrono::milliseconds>(std::chrono::system_clock::now()).time_since_epoch().count();
 }
 
-void SignatureQueue::check(const MspSet& msps, const std::string& signer, MessageParts message,
-                           std::string_view signature, std::move_only_function<void(IdentityPtr)> then) {
-  IdentityPtr identity = msps.identify(signer).value_or(nullptr);
-  if (identity && revoked_.contains(*identity)) identity = nullptr;
-  if (identity) checks_.emplace_back(*identity, message, signature);
-  waiting_.emplace_back(std::move(identity), std::move(then));
-  if (waiting_.size() == 1) loop_.post([this] { flush(); });
-}
-
-void SignatureQueue::flush() {
-  std::vector<SignatureCheck> checks = std::exchange(checks_, {});
-  cache_.check(checks);
-  auto next = checks.begin();
-  for (auto& [identity, then] : std::exchange(waiting_, {}))
-    then(identity && *(next++)->is_valid ? std::move(identity) : nullptr);
-}
-
 Dialer::Dialer(net::IoLoop& loop, TlsIdentity own, std::map<std::string, std::string> reached_at)
     : loop_(loop), own_(std::move(own)), reached_at_(std::move(reached_at)) {
   if (const auto certificates = x509::read_certificates(own_.certificate.text))

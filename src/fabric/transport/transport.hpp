@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// The infrastructure that a peer and an orderer share. Both run on one event loop, so their state needs no locks. Slow
+// The infrastructure that a peer and an orderer share. Each has one event loop, so its state needs no locks. Slow
 // work runs on strands and jobs, which post their results back to the loop.
 #pragma once
 #include "base/log.hpp"
 #include "base/metrics.hpp"
 #include "fabric/config/channel_config.hpp"
-#include "fabric/transport/revoked_certificates.hpp"
+#include "fabric/transport/signature_queue.hpp"
 #include "fabric/transport/stores.hpp"
 #include "fabric/wire/services.hpp"
 #include "net/grpc/grpc.hpp"
@@ -21,27 +21,6 @@ std::int64_t wall_ms();
 
 // Nodes announce this number. Release 0.4.0 rejects some configuration updates while a node announces a lower one.
 inline constexpr std::uint32_t kProtocolVersion = 4;
-
-// Verifies the signatures that arrive in one iteration of the loop as a batch. Callbacks run later, in request order.
-class SignatureQueue {
- public:
-  SignatureQueue(net::IoLoop& loop, SignatureCache& cache) : loop_(loop), cache_(cache) {}
-
-  // Calls `then` with the signer, or with null if the signer is unknown or in revoked(), or the signature is invalid.
-  void check(const MspSet& msps, const std::string& signer, MessageParts message, std::string_view signature,
-             std::move_only_function<void(IdentityPtr)> then);
-  SignatureCache& cache() { return cache_; }
-  RevokedCertificates& revoked() { return revoked_; }
-
- private:
-  void flush();
-
-  net::IoLoop& loop_;
-  SignatureCache& cache_;
-  RevokedCertificates revoked_;
-  std::vector<SignatureCheck> checks_;
-  std::vector<std::pair<IdentityPtr, std::move_only_function<void(IdentityPtr)>>> waiting_;
-};
 
 struct TlsIdentity {
   net::PemFile certificate, key;  // Empty paths disable TLS.
@@ -67,7 +46,7 @@ class Dialer {
   std::map<std::pair<std::string, std::string>, ClientPtr> clients_;
 };
 
-// The dependencies that a node's peer and orderer share. All of them must outlive both.
+// The dependencies of a peer or an orderer. All of them must outlive it.
 struct ServiceContext {
   net::IoLoop& loop;
   SignatureQueue& signatures;

@@ -7,10 +7,12 @@
 
 #include <filesystem>
 #include <future>
+#include <random>
 
 #include "base/temporary_folder.hpp"
 #include "fabric/config/test_network.hpp"
 #include "fabric/transport/deliver.hpp"
+#include "node/runtime/threads.hpp"
 
 namespace hanse::fabric {
 namespace {
@@ -68,31 +70,45 @@ TEST(ReplicatedChannels, DeferCallbacksUntilTheStandbyHasTheChanges) {
   EXPECT_EQ(order, "ab") << "a callback must not run after its owner is destroyed";
 }
 
-TEST(QueuedSignatures, KeepTheirOrderWhenASignerIsUnknown) {
+// Bursts of one request stay on the loop, and longer bursts and large messages go to the workers.
+TEST(QueuedSignatures, HaveTheRightResultsInRequestOrder) {
   const TestNetwork network;
   const ConfigPtr config = network.config();
-  const Envelope by_outsider = network.signers.at('x').envelope({.channel_id = "channel"}, "data");
-  const Envelope by_member = network.signers.at('a').envelope({.channel_id = "channel"}, "data");
-  net::IoLoop loop;
+  node::Threads threads;
   SignatureCache cache;
-  SignatureQueue queue(loop, cache);
-  std::vector<bool> accepted;
-  std::promise<void> done;
-  const auto check = [&](char signer, const Envelope& envelope) {
-    queue.check(*config->msps, network.signers.at(signer).identity().serialized, {envelope.payload}, envelope.signature,
-                [&](const IdentityPtr& identity) {
-                  accepted.push_back(identity != nullptr);
-                  if (accepted.size() == 3) done.set_value();
-                });
+  const RevokedCertificates revoked;
+  net::IoLoop loop;
+  SignatureQueue queue(loop, threads, cache, revoked);
+  std::mt19937 random(1);  // NOLINT(bugprone-random-generator-seed)
+  std::vector<std::string> expected, results;
+  const auto request = [&] {
+    const auto message =
+        std::make_shared<std::string>(std::to_string(random()).append(random() % 40 == 0 ? 300'000 : 0, 'x'));
+    const char claimed = "abx"[random() % 3], actual = random() % 4 == 0 ? 'A' : claimed;
+    const Identity& identity = network.signers.at(claimed).identity();
+    const std::string number = std::to_string(expected.size());
+    expected.push_back(number + (claimed == actual && claimed != 'x' ? identity.msp_id : ""));
+    if (claimed == actual && claimed != 'x' && random() % 2 == 0)
+      queue.sign(network.signers.at(actual), message, [&, message, number](const Result<std::string>& signature) {
+        const bool is_valid = SignatureCache().verify({identity, {*message}, signature.value()});
+        results.push_back(number + (is_valid ? identity.msp_id : ""));
+      });
+    else
+      queue.check(
+          *config->msps, identity.serialized, message, network.signers.at(actual).sign({*message}),
+          [&, number](const IdentityPtr& signer) { results.push_back(number + (signer ? signer->msp_id : "")); });
   };
+  for (const int burst : {1, 150, 1, 2, 9, 1, 64, 1, 70, 3})
+    loop.run_and_wait([&] {
+      for (int i = 0; i < burst; ++i) request();
+    });
+  std::promise<void> done;
   loop.run_and_wait([&] {
-    check('x', by_outsider);
-    check('a', by_member);
-    check('b', by_member);
+    queue.check(*config->msps, "", std::make_shared<std::string>(), "", [&](const IdentityPtr&) { done.set_value(); });
   });
   done.get_future().wait();
   loop.stop();
-  EXPECT_EQ(accepted, (std::vector{false, true, false}));
+  EXPECT_EQ(results, expected);
 }
 
 struct IdleBlockSource : BlockSource {

@@ -253,9 +253,12 @@ bool CheckedTransaction::reject(ValidationCode code, std::string reason) {
 }
 
 std::string describe_key(const StateKey& key) {
-  if (!key.scope.is_private()) return fmt::format("key \"{}\" of {}", shown(key.key), shown(key.scope.chaincode));
-  return fmt::format("the key with hash {:.16}… in collection {}", to_hex(as_bytes(key.key)),
-                     shown(key.scope.collection));
+  const std::string name = shown(key.key), chaincode = shown(key.scope.chaincode);
+  if (key.scope.is_private())
+    return fmt::format("the key with hash {:.16}… in collection {} of {}", to_hex(as_bytes(key.key)),
+                       shown(key.scope.collection), chaincode);
+  if (key.key.size() <= kNameBytesMax) return fmt::format("key \"{}\" of {}", name, chaincode);
+  return fmt::format("key \"{}…\" with hash {:.16}… of {}", name, to_hex(sha256_of({key.key})), chaincode);
 }
 
 LedgerChecks open_transactions(std::span<const std::string> envelopes, const ChannelConfig& config,

@@ -12,7 +12,9 @@ TEST(KeyInWords, IsShortAndPrintableWhateverTheKey) {
   const std::string words = describe_key({{"basic"}, std::string(100'000, '\x1b')});
   EXPECT_TRUE(words.size() < 2000 && !words.contains('\x1b'));
   EXPECT_EQ(describe_key({{"basic", "prices"}, std::string(32, '\xab')}),
-            "the key with hash abababababababab… in collection prices");
+            "the key with hash abababababababab… in collection prices of basic");
+  const std::string prefix(1000, 'k');
+  EXPECT_NE(describe_key({{"basic"}, prefix + "1"}), describe_key({{"basic"}, prefix + "2"}));
 }
 
 }  // namespace

@@ -77,7 +77,10 @@ std::string hash_of(const BlockData& data) { return std::string(as_text(hash_par
 
 bool is_canonical_envelope(std::string_view bytes, ValidationRules rules) {
   const auto envelope = decode<BorrowedEnvelope>(bytes);
-  if (envelope && !envelope->payload.empty() && !envelope->signature.empty() && encode(*envelope) == bytes) return true;
+  // With the least possible size, only the order of the two fields can still differ from the canonical encoding.
+  if (envelope && !envelope->payload.empty() && !envelope->signature.empty() &&
+      protobuf::encoded_size(*envelope) == bytes.size() && envelope->payload.data() < envelope->signature.data())
+    return true;
   return rules == ValidationRules::fabric && has_only_trailing_unknown_fields(bytes);
 }
 

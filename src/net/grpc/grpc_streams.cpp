@@ -14,7 +14,7 @@
 namespace hanse::net {
 namespace {
 
-constexpr std::size_t kPrefixBytes = 5, kKeptBytesMax = 64u << 10;
+constexpr std::size_t kPrefixBytes = 5, kKeptBytesMax = 64u << 10, kGrowthFactor = 8;
 constexpr std::size_t kTrailerBytesMax = 60'000;    // nghttp2 sends at most 64 KiB of headers
 constexpr std::size_t kTrailerOverheadBytes = 300;  // the other headers, and 32 bytes per header (RFC 9113 §6.5.2)
 constexpr std::size_t kPathBytesMax = 256;
@@ -261,6 +261,9 @@ void GrpcConnection::on_data(GrpcStream& stream, std::string_view data) {
   };
   const auto take_up_to = [&](std::size_t size) {
     const std::string_view part = data.substr(0, size - std::min(size, stream.in_.size()));
+    // A large message grows in few steps. Its announced size alone must not allocate anything.
+    if (const std::size_t needed = stream.in_.size() + part.size(); needed > stream.in_.capacity())
+      stream.in_.reserve(std::min(size, needed * kGrowthFactor));
     stream.in_.append(part);
     data.remove_prefix(part.size());
     shared_->incoming_bytes += part.size();

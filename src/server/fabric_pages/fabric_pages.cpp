@@ -330,7 +330,7 @@ console::Method channel_method(const Roles& roles, std::string_view name, std::v
                                std::string_view shape) {
   const auto handle = [roles, read](const console::Call& call) -> Result<Json> {
     ShownChannel found;
-    roles.loop.run_and_wait([&] {
+    roles.peer_loop.run_and_wait([&] {
       if (const PeerChannel* channel = roles.peer ? roles.peer->find(call.arguments.text("channel")) : nullptr)
         found = {channel->state(), roles.peer->context().msp_id()};
     });
@@ -348,7 +348,7 @@ std::vector<console::Method> console_methods(const Service& service) {
   using console::Kind;
   const auto channels = [roles](const console::Call&) {
     Result<Json> list;
-    roles.loop.run_and_wait([&] { list = channels_json(roles); });
+    roles.run_and_wait([&] { list = channels_json(roles); });
     return list;
   };
   const console::Field before{"before", Kind::number, false}, count{"count", Kind::count, false};

@@ -2,7 +2,7 @@
 // Copyright the Hanse authors
 // Four organisations, each with a peer and a PBFT orderer, on disks. A transaction reads a key and writes 100 bytes to it; three
 // peers endorse it. The client calls Endorse, Submit and CommitStatus of a gateway; it and the chaincode are this process.
-//   --txs 4000  --seconds 10
+//   --txs 4000  --seconds 10  --value-bytes 100  --in-flight 400  --rate 100
 //   --p50-ms N  --cpu-us N  --commit-us N   fail if Hanse exceeds one of these limits
 //   --fabric-bin DIR    afterwards, run the same workload on Fabric's `peer` and `orderer`, with SmartBFT
 //   --descriptor FILE   a running network instead, to compare with; its processes are listed in `pids` of its folder
@@ -15,7 +15,7 @@ import { scenario } from '../harness/runner.mjs';
 import { acceptChannel } from './channel.mjs';
 import { withProbe } from './probed.mjs';
 
-const kInFlight = 400, kRate = 100, kContenders = 200;
+const kInFlight = option('in-flight', 400), kRate = option('rate', 100), kContenders = 200;
 const kFabricDeadlineMs = 180_000;
 
 // Microseconds so far, by the name of the thread.
@@ -42,9 +42,9 @@ async function inFlight(all, work) {
 
 async function measure(network, pids) {
   let serial = 0;
-  const proposals = count => Array.from({ length: count }, () => network.propose([['get', `asset${++serial}`], ['put', `asset${serial}`, 'x'.repeat(100)]]));
+  const proposals = count => Array.from({ length: count }, () => network.propose([['get', `asset${++serial}`], ['put', `asset${serial}`, 'x'.repeat(option('value-bytes', 100))]]));
   const valid = ({ code, blockNumber }) => { assert(code === 'VALID', `a transaction is ${code}`); return blockNumber; };
-  await inFlight(proposals(500), async (one, i) => valid(await network.send(i, one)));
+  await inFlight(proposals(Math.min(500, option('txs', 4000))), async (one, i) => valid(await network.send(i, one)));
 
   // One step for all, then the next: this process cannot do all three as fast as the nodes take them.
   const many = proposals(option('txs', 4000)), blocks = new Set(), began = now();
