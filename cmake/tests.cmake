@@ -9,9 +9,9 @@ foreach(tool modules tidy docs_check frozen_check)
   hanse_test(quick tools/${tool} ${Python3_EXECUTABLE} ${root}/tools/${tool})
 endforeach()
 hanse_test(all tools/tiers ${Python3_EXECUTABLE} ${root}/tools/tiers ${CMAKE_BINARY_DIR})
-hanse_test(all tools/reference ${Python3_EXECUTABLE} ${root}/tools/reference --check $<TARGET_FILE:hanse>)
-hanse_test(all tools ${Python3_EXECUTABLE} ${root}/tools/tools_test)
-hanse_test(all tools/prove ${Python3_EXECUTABLE} ${root}/tools/prove_test)
+hanse_test(quick tools/reference ${Python3_EXECUTABLE} ${root}/tools/reference --check $<TARGET_FILE:hanse>)
+hanse_test(quick tools ${Python3_EXECUTABLE} ${root}/tools/tools_test)
+hanse_test(quick tools/prove ${Python3_EXECUTABLE} ${root}/tools/prove_test)
 hanse_test(all tools/build ${Python3_EXECUTABLE} ${root}/tools/build_test)
 hanse_test(all tools/sanitized ${root}/tools/sanitized_test)
 foreach(part runner http isolation)
@@ -42,7 +42,7 @@ set_tests_properties(access/rpc/encoded PROPERTIES ENVIRONMENT HANSE_PORT=encode
 set_tests_properties(apps/export/sql PROPERTIES ENVIRONMENT GTEST_FILTER=-SqlServer.*:PostgresqlServer.*:MysqlServer.*)
 set_tests_properties(apps/export/streams PROPERTIES ENVIRONMENT GTEST_FILTER=-KafkaSinkTest.*)
 
-# The simulator. The quick tier has the seeds that once found a bug, and a sample of each mode.
+# The simulator. The quick tier has the seeds that once found a bug, a sample of each mode, and the channels' plants.
 function(hanse_simulation tier name)
   hanse_test(${tier} sim/${name} hanse-sim ${ARGN})
 endfunction()
@@ -77,7 +77,7 @@ hanse_simulation(all handovers_raft --handovers --consensus raft --seeds 400 --t
 foreach(plant commit_not_durable no_ancestor_rule mix_views run_twice left_out_forgotten raft_vote_twice raft_half_is_majority
         lost_disk_votes epoch_end_ignored epoch_end_not_durable nested_unchecked prepare_without_parent sync_unchecked
         votes_below_base raft_any_log_wins raft_old_vote_counts)
-  hanse_simulation(all channel_${plant} --channel --plant ${plant} --threads 1)
+  hanse_simulation(quick channel_${plant} --channel --plant ${plant} --threads 1)
 endforeach()
 hanse_test(all sim/plants ${root}/tests/sim/plants $<TARGET_FILE:hanse-sim> $<TARGET_FILE:hanse>)
 set_tests_properties(sim/seeds sim/seven sim/byzantine sim/lost_quorum sim/plants PROPERTIES RUN_SERIAL ON COST 2000)   # on all cores
@@ -217,6 +217,6 @@ hanse_system_test(all packaging ${Python3_EXECUTABLE} ${root}/packaging/packagin
 hanse_system_test(all verification ${Python3_EXECUTABLE} ${root}/packaging/verification_test)
 
 # The longest tests start first, so that none of them runs alone at the end.
-set_tests_properties(storage/ledger sim/whole contracts/forge contracts/check system/released system/export/rest system/fisco
+set_tests_properties(storage/kv apps/deploy storage/ledger sim/whole contracts/forge contracts/check system/released system/export/rest system/fisco
                      system/manual system/tikv/faults system/tikv/rest system/deploy system/kit/typescript
                      system/standby PROPERTIES COST 500)
