@@ -4,8 +4,8 @@
 
 namespace hanse::fabric {
 
-// A channel as the peer's loop sees it. A new block comes with the wake-up if the peer is about to read it. For any
-// other block, the peer waits for the orderer's loop.
+// A channel as the peer's loop sees it. A new block comes with the wake-up if the peer will soon read it. A peer that
+// is further behind waits for the orderer's loop, which gives it several blocks at once.
 class LocalOrderer::Mirror final : public BlockSource, public std::enable_shared_from_this<Mirror> {
  public:
   Mirror(const LocalOrderer& owner, const std::shared_ptr<OrderedChannel>& channel)
@@ -25,16 +25,18 @@ class LocalOrderer::Mirror final : public BlockSource, public std::enable_shared
 
   Result<Block> opened_block(std::uint64_t number) const override {
     next_read_ = number + 1;
-    if (const auto sent = sent_blocks_.extract(number)) return std::move(sent.mapped());
-    Result<Block> block = fail(Code::not_found, "it has left the channel");
-    owner_.orderer_loop_.run_and_wait([&] {
-      if (const auto channel = channel_.lock()) block = channel->opened_block(number);
-    });
-    return block;
+    blocks_.erase(blocks_.begin(), blocks_.lower_bound(number));
+    if (!blocks_.contains(number))
+      owner_.orderer_loop_.run_and_wait([&] {
+        if (const auto channel = channel_.lock()) blocks_ = read_blocks(*channel, number, number + kReadAheadMax);
+      });
+    if (const auto found = blocks_.extract(number)) return std::move(found.mapped());
+    return fail(Code::not_found, "it does not have block {}", number);
   }
 
   void update(const OrderedChannel& channel) {
     is_ordering_ = channel.is_ordering();
+    if (!is_ordering_) blocks_.clear();
     config_ = channel.config();
     height_ = channel.height();
     head_ = channel.head_report();
@@ -43,26 +45,31 @@ class LocalOrderer::Mirror final : public BlockSource, public std::enable_shared
 
   // Runs on the orderer's loop.
   void send_new_blocks(const OrderedChannel& channel) {
-    constexpr std::uint64_t kAheadMax = 16;
-    const std::uint64_t height = channel.height(), end = std::min(height, next_read_ + kAheadMax);
-    std::map<std::uint64_t, Block> blocks;
-    for (std::uint64_t number = std::max<std::uint64_t>(sent_height_, next_read_); number < end; ++number)
-      if (auto block = channel.opened_block(number)) blocks.emplace(number, std::move(*block));
-    sent_height_ = height;
-    owner_.peer_loop_.post([self = shared_from_this(), height, blocks = std::move(blocks)]() mutable {
+    const std::uint64_t next = next_read_, first = std::max(std::exchange(sent_height_, channel.height()), next);
+    owner_.peer_loop_.post([self = shared_from_this(), height = sent_height_,
+                            blocks = read_blocks(channel, first, next + kReadAheadMax)]() mutable {
       self->height_ = std::max(self->height_, height);
-      self->sent_blocks_ = std::move(blocks);
+      self->blocks_.merge(blocks);
       self->wake_followers();
-      self->sent_blocks_.clear();
     });
   }
 
  private:
+  using Blocks = std::map<std::uint64_t, Result<Block>>;
+  static constexpr std::uint64_t kReadAheadMax = 8;
+
+  static Blocks read_blocks(const OrderedChannel& channel, std::uint64_t first, std::uint64_t end) {
+    Blocks blocks;
+    for (std::uint64_t number = first; number < std::min(end, channel.height()); ++number)
+      if (!blocks.emplace(number, channel.opened_block(number)).first->second) break;
+    return blocks;
+  }
+
   const LocalOrderer& owner_;
   const std::weak_ptr<OrderedChannel> channel_;
   std::uint64_t sent_height_;  // Only the orderer's loop uses this one.
   mutable std::atomic<std::uint64_t> next_read_ = 0;
-  mutable std::map<std::uint64_t, Block> sent_blocks_;
+  mutable Blocks blocks_;  // Those that have not been read yet.
   bool is_ordering_ = false;
   ConfigPtr config_;
   std::uint64_t height_ = 0;

@@ -401,7 +401,8 @@ void Service::Impl::poll() {
   const std::lock_guard lock(problems_mutex);
   problems = std::move(found);
   why_not_ready = std::move(reasons);
-  of_peer.loop.after(kPollInterval, [this] { roles().run_and_wait([this] { poll(); }); });
+  // run_and_wait() would swallow an exception, and polling would stop unnoticed.
+  of_peer.loop.after(kPollInterval, [this] { roles().run_and_wait([this]() noexcept { poll(); }); });
 }
 
 Result<std::unique_ptr<Service>> Service::start(const std::string& node_folder, ChannelMemory memory,

@@ -46,30 +46,35 @@ void SignatureQueue::sign(const Signer& signer, Message message, Signed then) {
 }
 
 void SignatureQueue::push(Request request) {
-  open_.bytes += request.message->size() + kRequestOverheadBytes;
-  open_.requests.push_back(std::move(request));
-  if (open_.requests.size() >= kBatchCountMax || open_.bytes >= kBatchBytesMax) flush();
+  open_->bytes += request.message->size() + kRequestOverheadBytes;
+  open_->requests.push_back(std::move(request));
+  if (open_->requests.size() >= kBatchCountMax || open_->bytes >= kBatchBytesMax) flush();
   else if (!std::exchange(is_flush_due_, true))
     loop_.post([this] {
       is_flush_due_ = false;
-      if (!open_.requests.empty()) flush();
+      if (!open_->requests.empty()) flush();
     });
 }
 
-// Anyone can send a request, so the loop stops reading while the workers are far behind.
+// Anyone can send a request, so if the workers are far behind, the loop does their batches instead of reading more.
 void SignatureQueue::flush() {
-  if (running_bytes_ > kRunningBytesMax) jobs_->wait();
-  Batch& batch = running_.emplace_back(std::exchange(open_, {}));
-  running_bytes_ += batch.bytes;
-  if (batch.requests.size() < kSpreadCountMin && batch.bytes < kSpreadBytesMin) {
-    compute(batch);
-    finish(batch);
+  if (running_bytes_ > kRunningBytesMax)
+    for (const BatchPtr& earlier : running_) compute_unless_claimed(earlier);
+  const BatchPtr batch = running_.emplace_back(std::exchange(open_, std::make_shared<Batch>()));
+  running_bytes_ += batch->bytes;
+  if (batch->requests.size() >= kSpreadCountMin || batch->bytes >= kSpreadBytesMin) {
+    jobs_->post([this, batch] { compute_unless_claimed(batch); });
     return;
   }
-  jobs_->post([this, &batch] {
-    compute(batch);
-    loop_.post([this, &batch] { finish(batch); });
-  });
+  batch->is_claimed.test_and_set();
+  compute(*batch);
+  finish(*batch);
+}
+
+void SignatureQueue::compute_unless_claimed(const BatchPtr& batch) {
+  if (batch->is_claimed.test_and_set()) return;
+  compute(*batch);
+  loop_.post([this, batch] { finish(*batch); });
 }
 
 void SignatureQueue::compute(Batch& batch) const {
@@ -86,9 +91,9 @@ void SignatureQueue::compute(Batch& batch) const {
 
 void SignatureQueue::finish(Batch& batch) {
   batch.is_done = true;
-  while (!running_.empty() && running_.front().is_done) {
-    std::vector<Request> requests = std::move(running_.front().requests);
-    running_bytes_ -= running_.front().bytes;
+  while (!running_.empty() && running_.front()->is_done) {
+    std::vector<Request> requests = std::move(running_.front()->requests);
+    running_bytes_ -= running_.front()->bytes;
     running_.pop_front();
     for (Request& one : requests) one.then(one);
   }

@@ -3,6 +3,7 @@
 // Verifies and signs for an event loop. The requests of one iteration form a batch. The loop does a small batch itself,
 // because waking a thread would cost more, and spreads a large one over the worker pool.
 #pragma once
+#include <atomic>
 #include <deque>
 
 #include "fabric/config/channel_config.hpp"
@@ -41,22 +42,25 @@ class SignatureQueue {
   struct Batch {
     std::vector<Request> requests;
     std::size_t bytes = 0;
+    std::atomic_flag is_claimed;  // Set by the thread that computes the batch.
     bool is_done = false;
   };
+  using BatchPtr = std::shared_ptr<Batch>;
 
   void push(Request request);
   void flush();
-  void compute(Batch& batch) const;  // Runs on any thread.
+  void compute_unless_claimed(const BatchPtr& batch);  // This and the next run on any thread.
+  void compute(Batch& batch) const;
   void finish(Batch& batch);
 
   net::IoLoop& loop_;
   SignatureCache& cache_;
   const RevokedCertificates& revoked_;
-  Batch open_;
-  std::deque<Batch> running_;
+  BatchPtr open_ = std::make_shared<Batch>();
+  std::deque<BatchPtr> running_;
   std::size_t running_bytes_ = 0;
   bool is_flush_due_ = false;
-  const std::unique_ptr<node::Jobs> jobs_;  // Destroyed first, because jobs refer to the batches.
+  const std::unique_ptr<node::Jobs> jobs_;  // Destroyed first, because it waits for the jobs.
 };
 
 }  // namespace hanse::fabric

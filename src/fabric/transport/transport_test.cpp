@@ -7,6 +7,7 @@
 
 #include <filesystem>
 #include <future>
+#include <latch>
 #include <random>
 
 #include "base/temporary_folder.hpp"
@@ -109,6 +110,30 @@ TEST(QueuedSignatures, HaveTheRightResultsInRequestOrder) {
   done.get_future().wait();
   loop.stop();
   EXPECT_EQ(results, expected);
+}
+
+TEST(QueuedSignatures, DoNotPileUpWhileTheWorkersAreBusy) {
+  const TestNetwork network;
+  const ConfigPtr config = network.config();
+  node::Threads threads;
+  SignatureCache cache;
+  const RevokedCertificates revoked;
+  net::IoLoop loop;
+  SignatureQueue queue(loop, threads, cache, revoked);
+  std::latch release(1);
+  const auto others = threads.jobs();
+  for (std::size_t i = 0; i < threads.worker_limits().threads; ++i) others->post([&] { release.wait(); });
+  const auto message = std::make_shared<std::string>(1U << 20, 'x');
+  int waiting_count = 0, waiting_max = 0;
+  for (int i = 0; i < 200; ++i)
+    loop.run_and_wait([&] {
+      waiting_max = std::max(waiting_max, ++waiting_count);
+      queue.check(*config->msps, "", message, "", [&](const IdentityPtr&) { --waiting_count; });
+    });
+  loop.stop();
+  release.count_down();
+  EXPECT_GT(waiting_max, 8) << "the workers must have been busy";
+  EXPECT_LT(waiting_max, 40);
 }
 
 struct IdleBlockSource : BlockSource {

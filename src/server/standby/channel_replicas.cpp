@@ -6,6 +6,7 @@
 
 #include <filesystem>
 #include <fstream>
+#include <mutex>
 
 #include "base/text_encoding.hpp"
 #include "fabric/consenter/ordered_blocks.hpp"
@@ -83,10 +84,15 @@ failover::Attachments channel_attachments(const ChannelFiles& files, bool is_pee
 }
 
 fabric::Replication channel_replication(failover::Pair& pair) {
-  return {[&pair](const std::string& path) -> Result<std::shared_ptr<kv::KvStore>> {
+  const auto mutex = std::make_shared<std::mutex>();  // The peer and the orderer call from their own threads.
+  return {[&pair, mutex](const std::string& path) -> Result<std::shared_ptr<kv::KvStore>> {
+            const std::lock_guard lock(*mutex);
             return pair.attach(replica_name_of(path));
           },
-          [&pair](const std::string& path) { pair.detach(replica_name_of(path)); },
+          [&pair, mutex](const std::string& path) {
+            const std::lock_guard lock(*mutex);
+            pair.detach(replica_name_of(path));
+          },
           std::bind_front(&failover::Pair::when_replicated, &pair)};
 }
 
