@@ -42,7 +42,7 @@ set_tests_properties(access/rpc/encoded PROPERTIES ENVIRONMENT HANSE_PORT=encode
 set_tests_properties(apps/export/sql PROPERTIES ENVIRONMENT GTEST_FILTER=-SqlServer.*:PostgresqlServer.*:MysqlServer.*)
 set_tests_properties(apps/export/streams PROPERTIES ENVIRONMENT GTEST_FILTER=-KafkaSinkTest.*)
 
-# The simulator. The quick tier has the seeds that once found a bug, a sample of each mode, and the channels' plants.
+# The simulator. The quick tier has the seeds that once found a bug, a sample of each mode, and the bugs injected into channels.
 function(hanse_simulation tier name)
   hanse_test(${tier} sim/${name} hanse-sim ${ARGN})
 endfunction()
@@ -217,6 +217,6 @@ hanse_system_test(all packaging ${Python3_EXECUTABLE} ${root}/packaging/packagin
 hanse_system_test(all verification ${Python3_EXECUTABLE} ${root}/packaging/verification_test)
 
 # The longest tests start first, so that none of them runs alone at the end.
-set_tests_properties(storage/kv apps/deploy storage/ledger sim/whole contracts/forge contracts/check system/released system/export/rest system/fisco
-                     system/manual system/tikv/faults system/tikv/rest system/deploy system/kit/typescript
-                     system/standby PROPERTIES COST 500)
+set_tests_properties(storage/kv apps/deploy storage/ledger sim/whole contracts/forge contracts/check system/released
+                     system/export/rest system/fisco system/manual system/tikv/faults system/tikv/rest system/deploy
+                     system/kit/typescript system/standby PROPERTIES COST 500)

@@ -5,7 +5,7 @@
 //
 // The sources are crls/ in the node's MSP directories, the list of a linked CA, and the configurations of its channels.
 // Only lists that the CAs in the node's own files have signed count. They are added to the node's record of revocations
-// (node/revocation), which backups include. Use it only while neither the peer nor the orderer runs.
+// (node/revocation), which backups include. Use it within Roles::run_and_wait().
 #pragma once
 #include <filesystem>
 

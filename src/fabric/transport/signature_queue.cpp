@@ -10,6 +10,8 @@ namespace {
 constexpr std::size_t kSpreadCountMin = 8, kSpreadBytesMin = 64u << 10;
 constexpr std::size_t kBatchCountMax = 64, kBatchBytesMax = 256u << 10;
 constexpr std::size_t kRequestOverheadBytes = 1u << 10, kRunningBytesMax = 32u << 20;
+// A full batch always goes to the workers, so push() never runs a callback.
+static_assert(kBatchCountMax >= kSpreadCountMin && kBatchBytesMax >= kSpreadBytesMin);
 
 std::string sign_and_cache(const Signer& signer, std::string_view message, SignatureCache& cache) {
   const auto& key = signer.identity().p256_key;
