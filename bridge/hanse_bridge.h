@@ -161,6 +161,7 @@ typedef struct {
   uint64_t blob_base_fee;   /* replaces that price if has_blob_base_fee is set */
   uint8_t has_blob_base_fee;
   uint8_t has_wasm;
+  uint8_t creates_from_zero; /* a contract's first CREATE hashes 0 instead of its nonce, which is 1 */
 } bridge_config;
 
 typedef struct {

@@ -146,6 +146,7 @@ pub struct Config {
     pub blob_base_fee: u64,
     pub has_blob_base_fee: u8,
     pub has_wasm: u8,
+    pub creates_from_zero: u8,
 }
 
 #[repr(C)]

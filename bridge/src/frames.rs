@@ -256,15 +256,16 @@ impl Vm {
         let FrameInput::Create(create) = &mut frame.frame_input else { return Ok(()) };
         let address = match (depth, self.created) {
             (0, Some(address)) => address,
-            _ if self.suite_hash => self.suite_address(create)?,
+            (1.., _) if self.creates_from_zero => self.suite_address(create, 1)?,
+            _ if self.suite_hash => self.suite_address(create, 0)?,
             _ => return Ok(()),
         };
         create.set_scheme(CreateScheme::Custom { address });
         Ok(())
     }
 
-    fn suite_address(&mut self, create: &CreateInputs) -> Result<Address, Fault> {
-        let nonce = self.engine.ctx.journal_mut().load_account(create.caller())?.info.nonce;
+    fn suite_address(&mut self, create: &CreateInputs, first_nonce: u64) -> Result<Address, Fault> {
+        let nonce = self.engine.ctx.journal_mut().load_account(create.caller())?.info.nonce.saturating_sub(first_nonce);
         let salt = match create.scheme() {
             CreateScheme::Create2 { salt } => Some(salt),
             _ => None,

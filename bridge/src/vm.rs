@@ -89,6 +89,7 @@ pub extern "C" fn bridge_vm_new(config: &Config, table: &'static HostTable, host
     vm.move_to(at);
     vm.guarded = config.guarded != 0;
     vm.has_wasm = config.has_wasm != 0;
+    vm.creates_from_zero = config.creates_from_zero != 0;
     let engine = &mut vm.engine;
     engine.ctx.cfg.chain_id = config.chain_id;
     engine.ctx.cfg.tx_gas_limit_cap = Some(config.tx_gas_limit_max);

@@ -40,6 +40,8 @@ enum class Feature : std::uint8_t {
   payment_ids = 24,            // at most one transaction runs per sender and payment ID (protocol/payment_id.hpp)
   explicit_grants = 25,        // deploying gives no power over a contract; tables and links belong to their creators
   no_ring_signatures = 26,     // the ring signature contract, whose signatures name their signer, is disabled
+  fisco2_addresses = 27,       // contracts are created at their FISCO BCOS 2.x addresses; set only at genesis
+  fisco2_rules_v2 = 28,        // unset fields, cheaper scans, and the permissions of FISCO BCOS 2.5
 };
 
 struct NamedFeature {
@@ -75,6 +77,8 @@ constexpr NamedFeature kFeatures[] = {
     {Feature::payment_ids, "payment_ids"},
     {Feature::explicit_grants, "explicit_grants"},
     {Feature::no_ring_signatures, "no_ring_signatures"},
+    {Feature::fisco2_addresses, "fisco2_addresses", true},
+    {Feature::fisco2_rules_v2, "fisco2_rules_v2", true},
 };
 
 struct Features {

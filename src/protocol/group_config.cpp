@@ -74,6 +74,9 @@ Result<void> check_config(const GroupConfig& config) {
         fisco2_number_of(config.chain_id) && fisco2_number_of(config.group_id)))
     return fail(Code::bad_config,
                 "fisco2_rules requires native_rules, execution_v2, and positive numbers as chain and group IDs");
+  if (!config.features.has(Feature::fisco2_rules) &&
+      (config.features.has(Feature::fisco2_addresses) || config.features.has(Feature::fisco2_rules_v2)))
+    return fail(Code::bad_config, "fisco2_addresses and fisco2_rules_v2 require fisco2_rules");
   TRY(check_id("chain_id", config.chain_id));
   TRY(check_id("group_id", config.group_id));
   if (config.features.has(Feature::raft) && config.features.has(Feature::rpbft))

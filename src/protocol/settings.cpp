@@ -144,6 +144,7 @@ constexpr NamedFlag kFlags[] = {
 constexpr std::string_view kVersion = "compatibility_version", kGasPrice = "tx_gas_price",
                            kAuthCheck = "auth_check_status", kBalanceTransfer = "balance_transfer";
 constexpr std::string_view kTexts[] = {kVersion, kGasPrice, kAuthCheck, kBalanceTransfer};  // neither numbers nor flags
+constexpr std::string_view kFisco2RulesKey = "feature_fisco2_rules_v2";
 // Keys that give a group a feature which it was not founded with.
 constexpr NamedFeature kSwitches[] = {{Feature::state_trie, "feature_state_trie"},
                                       {Feature::privacy_contracts, "feature_privacy_contracts"},
@@ -156,6 +157,7 @@ constexpr NamedFeature kSwitches[] = {{Feature::state_trie, "feature_state_trie"
                                       {Feature::payment_ids, kPaymentIdsKey},
                                       {Feature::explicit_grants, "feature_explicit_grants"},
                                       {Feature::no_ring_signatures, "feature_no_ring_signatures"},
+                                      {Feature::fisco2_rules_v2, kFisco2RulesKey},
                                       {Feature::tx_identity_v2, kIdentityV2Key}};
 constexpr std::string_view kVersionAtFirst = "3.16.4";  // whose clients and contracts this ledger serves
 
@@ -303,6 +305,7 @@ Result<void> apply(GroupConfig& config, std::string_view key, std::string_view v
 
 bool is_known(const GroupConfig& config, std::string_view key) {
   if (key == kAllowRotation) return consensus_of(config) != ConsensusKind::raft;
+  if (key == kFisco2RulesKey) return config.features.has(Feature::fisco2_rules);
   return find(kSwitches, key) || number_key(config, key) || find(kFlags, key) ||
          std::ranges::find(kTexts, key) != std::end(kTexts);
 }

@@ -251,7 +251,7 @@ Features unsupported_features(const FoundingRequest& request) {
   };
   Features unsupported;
   for (const NamedFeature& one : kRecentFeatures)
-    if (!one.is_chosen && is_unsupported(one)) unsupported.set(one.feature);
+    if (is_unsupported(one)) unsupported.set(one.feature);
   return unsupported;
 }
 
@@ -281,6 +281,11 @@ Result<FoundedGroup> group_new(const FoundingRequest& given, const Notify& notif
   const Features unsupported = unsupported_features(request);
   auto genesis = TRY(founding_genesis(request, nodes));
   const Features omitted{genesis.config.features.bits & unsupported.bits};
+  if (omitted.has(Feature::fisco2_addresses))  // It cannot be enabled later.
+    return fail(Code::not_supported,
+                "a member runs release {}, or did when {} was written, and that release gives contracts other "
+                "addresses than FISCO BCOS 2.x; upgrade all members, remove that file if it exists, and try again",
+                kOldestPeerRelease, written_genesis_file(request));
   genesis.config.features.bits &= ~omitted.bits;
   request.file = written_genesis_file(request);
   if (const auto earlier = Genesis::load(request.file)) genesis.timestamp_ms = earlier->timestamp_ms;

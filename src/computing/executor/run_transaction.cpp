@@ -73,6 +73,7 @@ vm::BlockInfo native_block(const BlockContext& context) {
   if (config.features.has(Feature::fisco2_rules)) {
     block.chain_id = 0;
     block.removes_destroyed_code = true;
+    block.creates_from_zero = config.features.has(Feature::fisco2_addresses);
   }
   return block;
 }
@@ -120,6 +121,15 @@ vm::Message message_for(const GroupConfig& config, const Transaction& tx) {
   return message;
 }
 
+// As on FISCO BCOS 2.x, the address follows from the number of the sender's deployments. The account's nonce counts
+// them, so that they cannot collide with its Ethereum deployments. A read error stays in the journal.
+void deploy_at_nonce(state::Journal& journal, vm::Message& message) {
+  const auto* sender = journal.peek_account(message.from);
+  message.nonce = sender != nullptr ? sender->nonce : 0;
+  message.keep_nonce = false;
+  message.created.reset();
+}
+
 // A message with the price and gas limit that its sender's state gives it, and the reason if it cannot start.
 struct CheckedMessage {
   vm::Message message;
@@ -133,6 +143,8 @@ CheckedMessage check_message(Workspace& workspace, const GroupConfig& config, co
   if (payment.runs_nothing()) payment.disarm(message);
   else if (tx.to && !tx.path.empty()) path.prepare_call(config, tx.path, workspace.journal, message);
   else if (!tx.to && config.features.has(Feature::wasm)) path.prepare_deployment(config.suite, tx, message);
+  if (message.keep_nonce && !message.to && message.path.empty() && config.features.has(Feature::fisco2_addresses))
+    deploy_at_nonce(workspace.journal, message);
   const bool is_claim = is_seat_claim(config, tx);
   if (!is_claim && config.features.has(Feature::execution_v2) && config.features.has(Feature::governance))
     checked.rejection =
@@ -280,6 +292,8 @@ Result<Receipt> run_transaction(Workspace& workspace, const GroupConfig& config,
   vm::Outcome& outcome = *ended;
   if (outcome.ending == vm::Ending::rejected && skips_invalid) return skipped_receipt(rejection_code(outcome.reason));
   if (tx.kind == TransactionKind::native) refuse_unread(workspace.evm, config, message, outcome);
+  if (tx.kind == TransactionKind::native && !message.keep_nonce && outcome.reason == vm::Reason::refused)
+    workspace.journal.set_nonce(tx.sender, message.nonce);  // 2.x does not count a deployment that it denies.
   receipt.status = status_of(workspace.evm, message.to, outcome);
   receipt.gas_used = outcome.gas_used;
   receipt.effective_gas_price = gas_price;

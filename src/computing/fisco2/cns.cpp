@@ -46,8 +46,10 @@ Result<std::string_view> read_trimmed(Context& call) { return trimmed(TRY(call.a
 Result<void> write_record(Context& call, JsonRows& json, std::string_view name, std::string_view version) {
   const auto record = TRY(find_record(call, name, version));
   if (!record) return {};
-  static const std::string kNames[] = {"name", "version", "address", "abi"};
-  json.add(kNames, std::array{std::string(name), std::string(version), record->address, record->abi});
+  json.add({{"name", std::string(name)},
+            {"version", std::string(version)},
+            {"address", record->address},
+            {"abi", record->abi}});
   if (json.size() > state::kReceiptSizeMax)
     return call.revert(ReturnCode::result_too_large, "the result exceeds 16 MiB; select one version");
   return {};
@@ -65,7 +67,8 @@ Result<void> register_contract(Context& call) {
     return call.return_code(ReturnCode::invalid_address, "an address has 40 hex digits");
   if (TRY(find_record(call, name, version)))
     return call.return_code(ReturnCode::version_exists, "this name and version are already registered");
-  if (!TRY(may_write(call, kCnsList))) return return_denied(call, kCnsList);
+  const bool is_operator = !call.has_rules_v2() || committee_lets_deploy(call);
+  if (!is_operator || !TRY(may_write(call, kCnsList))) return return_denied(call, kCnsList);
   const CnsRecord record{std::string(address), std::string(contract_abi)};
   TRY(call.set_row(kRecordTable, record_key(call.config.suite, name, version), tars::encode(record)));
   const Entry entry{{"version", std::string(version)}};
@@ -75,7 +78,9 @@ Result<void> register_contract(Context& call) {
 Result<void> select_by_name(Context& call) {
   const auto name = TRY(read_trimmed(call));
   JsonRows json;
-  const auto add_version = [&](const RowValues& values) { return write_record(call, json, name, values.back()); };
+  const auto add_version = [&](const std::vector<Field>& fields) {
+    return write_record(call, json, name, fields.back().value);
+  };
   TRY(select_rows(call, version_table(), name, {}, add_version));
   return set_results(call, {json.finish()});
 }

@@ -45,6 +45,22 @@ enum class ReturnCode : std::int32_t {
   invalid_condition = -51501,
   unknown_operator = -51502,
   key_changed = -51503,
+  contract_frozen = -51900,
+  contract_available = -51901,
+  manager_exists = -51902,
+  no_such_contract = -51904,
+  not_a_manager = -51905,
+  no_such_manager = -51906,
+  member_exists = -52000,
+  no_such_member = -52001,
+  not_a_member = -52002,
+  invalid_threshold = -52003,
+  operator_exists = -52006,
+  no_such_operator = -52007,
+  not_an_account = -52009,
+  account_available = -52010,
+  account_frozen = -52011,
+  unchanged = -52012,
 };
 
 inline Bytes encode_code(ReturnCode code) { return abi::encode({abi::signed_number(std::to_underlying(code))}); }
@@ -66,6 +82,8 @@ class Context : public Call {
     remark = why;
     return {};
   }
+
+  bool has_rules_v2() const { return config.features.has(Feature::fisco2_rules_v2); }
 
   vm::Evm& evm;
   state::Journal& journal;
@@ -92,6 +110,8 @@ Methods condition_methods();
 Methods crud_methods();
 Methods cns_methods();
 Methods permission_methods();
+Methods chain_governance_methods();
+Methods life_cycle_methods();
 Methods system_config_methods();
 Methods consensus_methods();
 Methods parallel_config_methods();

@@ -30,9 +30,9 @@ Result<std::string_view> read_json(Context& call) {
 
 Result<void> select_as_json(Context& call, const Request& request) {
   JsonRows json;
-  const auto add_row = [&](const RowValues& values) -> Result<void> {
+  const auto add_row = [&](const std::vector<Field>& fields) -> Result<void> {
     const std::size_t size_before = json.size();
-    json.add(request.table.columns, values);
+    json.add(fields);
     if (json.size() > state::kReceiptSizeMax)
       return call.revert(ReturnCode::result_too_large, "the result exceeds 16 MiB; add a limit to the condition");
     return call.charge((json.size() - size_before) * kJsonOutputByteGas);
@@ -44,9 +44,7 @@ Result<void> select_as_json(Context& call, const Request& request) {
 // Older clients describe a table by selecting its stored name from _sys_tables_.
 Result<void> select_schema(Context& call, std::string_view stored_name) {
   JsonRows json;
-  static const std::string kNames[] = {"table_name", "key_field", "value_field"};
-  if (const auto table = TRY(find_table(call, stored_name)))
-    json.add(kNames, std::array{table->name, table->columns.front(), join_value_fields(*table)});
+  if (const auto table = TRY(find_table(call, stored_name))) json.add(catalogue_row(*table));
   return set_results(call, {json.finish()});
 }
 

@@ -157,6 +157,7 @@ FUZZ_TARGET(fisco2_json, .per_byte = 256) {
 FUZZ_TARGET(fisco2_contracts, .per_byte = 1 << 16, .fixed = 64U << 20) {
   static const auto methods = all_methods();
   FuzzedGroup group;
+  if (input.size() % 2 == 0) group.config.features.set(Feature::fisco2_rules_v2);
   group.journal.begin_transaction();
   group.require(built_in(0x1001), "createTable(string,string,string)", {"t", "k", "a,b"});
   group.journal.end_transaction(true);

@@ -8,11 +8,11 @@
 
 namespace hanse::precompiled::fisco2 {
 
-void JsonRows::add(std::span<const std::string> names, std::span<const std::string> values) {
+void JsonRows::add(const std::vector<Field>& fields) {
   text_ += text_.size() > 1 ? ",{" : "{";
-  for (std::size_t i = 0; i < values.size(); ++i) {
-    text_.append(i == 0 ? "\"" : ",\"").append(names[i]).append("\":");
-    append_string(values[i]);
+  for (const Field& field : fields) {
+    text_.append(&field == fields.data() ? "\"" : ",\"").append(field.name).append("\":");
+    append_string(field.value);
   }
   text_ += '}';
 }

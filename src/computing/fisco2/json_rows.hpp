@@ -4,16 +4,14 @@
 // depends on its size, so the escapes must never change.
 #pragma once
 
-#include <span>
-#include <string>
-#include <string_view>
+#include "computing/fisco2/entry.hpp"
 
 namespace hanse::precompiled::fisco2 {
 
 class JsonRows {
  public:
   // Names are not escaped. In values, each byte that is not part of valid UTF-8 becomes U+FFFD.
-  void add(std::span<const std::string> names, std::span<const std::string> values);
+  void add(const std::vector<Field>& fields);
   std::size_t size() const { return text_.size(); }  // Without the closing bracket.
   std::string finish() { return std::move(text_) + ']'; }
 

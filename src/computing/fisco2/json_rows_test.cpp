@@ -9,13 +9,11 @@
 namespace hanse::precompiled::fisco2 {
 namespace {
 
-using Texts = std::vector<std::string>;
-
 TEST(JsonRows, SeparatesRowsAndCountsTheirSize) {
   JsonRows json;
   EXPECT_EQ(json.size(), 1u);
-  json.add(Texts{"a", "b"}, Texts{"1", ""});
-  json.add(Texts{"a", "b"}, Texts{":", "{"});
+  json.add({{"a", "1"}, {"b", ""}});
+  json.add({{"a", ":"}, {"b", "{"}});
   EXPECT_EQ(json.size(), 35u);
   EXPECT_EQ(json.finish(), R"([{"a":"1","b":""},{"a":":","b":"{"}])");
   EXPECT_EQ(JsonRows().finish(), "[]");
@@ -33,7 +31,7 @@ TEST(JsonRows, EscapesAsReleasedGroupsDo) {
   };
   for (const auto& [value, escaped] : cases) {
     JsonRows json;
-    json.add(Texts{"v"}, Texts{value});
+    json.add({{"v", value}});
     EXPECT_EQ(json.finish(), "[{\"v\":\"" + escaped + "\"}]");
   }
 }

@@ -24,13 +24,13 @@ struct Listing {
   std::vector<Contract> shared = {};  // Hanse's contracts at this address, which keep their other functions.
   std::string_view replacement = {};  // If set, unknown functions are not supported, and this text says what to use.
   Feature feature = Feature::fisco2_rules;
+  bool needs_committee = false;  // And Feature::fisco2_rules_v2.
 };
 
 std::vector<Listing> listings() {
   constexpr std::string_view kOnlyOldTables =
       "this group has only the tables of FISCO BCOS 2.x; use createTable and openTable at 0x1001 or 0x1010, or the "
-      "CRUD "
-      "functions at 0x1002. The tables of 3.x and hanse sql need a group without --fisco2";
+      "CRUD functions at 0x1002. The tables of 3.x need a group without --fisco2";
   return {
       {built_in(0x1000), system_config_methods(), {system_config()}, {}, Feature::membership},
       {built_in(0x1001), table_factory_methods(), {}, kOnlyOldTables},
@@ -39,11 +39,8 @@ std::vector<Listing> listings() {
       {built_in(0x1004), cns_methods()},
       {built_in(0x1005), permission_methods(), {contract_auth(), sealers_acts()}},
       {built_in(0x1006), parallel_config_methods()},
-      {.address = built_in(0x1007),
-       .replacement =
-           "ContractLifeCycle is not supported; in a group with a committee, use setContractStatus at 0x1005"},
-      {.address = built_in(0x1008),
-       .replacement = "ChainGovernance is not supported; use Hanse's committee (hanse committee, hanse proposal)"},
+      {.address = built_in(0x1007), .methods = life_cycle_methods(), .needs_committee = true},
+      {.address = built_in(0x1008), .methods = chain_governance_methods(), .needs_committee = true},
       {.address = built_in(0x1009),
        .replacement =
            "GasChargeManage is not supported; use the setting tx_gas_price and the Balance contract at 0x1011"},
@@ -70,6 +67,7 @@ struct Target {
   std::set<std::uint32_t> shared;
   std::string_view replacement;
   Feature feature = Feature::fisco2_rules;
+  bool needs_committee = false;
 };
 using AddressMap = std::map<Address, Target>;
 
@@ -82,6 +80,7 @@ AddressMap make_address_map(Suite suite) {
     Target& target = map[listing.address];
     target.replacement = listing.replacement;
     target.feature = listing.feature;
+    target.needs_committee = listing.needs_committee;
     for (const Contract& contract : listing.shared)
       for (const Function& function : contract.functions) target.shared.insert(selector_of(function.signature));
     for (const Method& method : listing.methods) {
@@ -112,6 +111,11 @@ vm::Answer revert_with(ReturnCode code, std::uint64_t gas_used, std::string_view
 vm::Answer run_target(const Target& target, const vm::Callee& callee, vm::Evm& evm, const GroupConfig& config) {
   const std::uint64_t base_gas = kBaseGas + callee.input.size() / 32 * kInputWordGas;
   if (base_gas > callee.gas) return {vm::Answered::failed, callee.gas, {}, {}};
+  if (target.needs_committee && !config.features.has(Feature::fisco2_rules_v2))
+    return revert_with(ReturnCode::not_supported, base_gas, "this contract needs feature_fisco2_rules_v2");
+  if (target.needs_committee && committee_rules(evm.journal()) == 0)
+    return revert_with(ReturnCode::not_supported, base_gas,
+                       "this contract needs a committee with the newest rules; see `hanse committee --help`");
   const auto called = called_selector(callee);
   const auto found = called ? target.methods.find(*called) : target.methods.end();
   if (found == target.methods.end()) {
@@ -125,7 +129,13 @@ vm::Answer run_target(const Target& target, const vm::Callee& callee, vm::Evm& e
     return revert_with(ReturnCode::static_call, base_gas, "cannot modify state in a static call");
   Context call(callee, evm, config, base_gas);
   const auto done = method.run(call);
-  if (call.gas_used() > callee.gas) return {vm::Answered::failed, callee.gas, {}, {}};
+  if (call.gas_used() > callee.gas)
+    return {vm::Answered::failed,
+            callee.gas,
+            {},
+            fmt::format("the built-in function {} ran out of gas; a query pays for every row of its key, and "
+                        "tx_gas_limit is {}",
+                        method.signature, config.tx_gas_limit)};
   if (!done) return revert_with(call.revert_code, call.gas_used(), done.error().text);
   return {vm::Answered::ok, call.gas_used(), std::move(call.results), std::move(call.remark)};
 }

@@ -179,8 +179,8 @@ TEST_P(Fisco2Rules, WhatIsLeftOutRevertsWithACodeAndNamesItsReplacement) {
   const std::tuple<std::uint32_t, std::string_view, std::string_view> cases[] = {
       {0x1002, "createKVTable(string,string,string)", "0x1010"},
       {0x1005, "grantWrite(address,address)", "setMethodAuthType"},
-      {0x1007, "freeze(address)", "setContractStatus"},
-      {0x1008, "grantOperator(address)", "hanse committee"},
+      {0x1007, "freeze(address)", "feature_fisco2_rules_v2"},
+      {0x1008, "grantOperator(address)", "feature_fisco2_rules_v2"},
       {0x1009, "charge(address,uint256)", "tx_gas_price"},
       {0x1011, "rotateWorkingSealer(string,string,string)", "rpbft"},
       {0x5002, "userAdd(string,uint256)", "0x100c"},

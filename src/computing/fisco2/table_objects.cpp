@@ -5,15 +5,13 @@
 #include "computing/fisco2/objects.hpp"
 #include "computing/fisco2/table_store.hpp"
 #include "computing/fisco2/writers.hpp"
-#include "computing/precompiled/governance/committee.hpp"
-#include "computing/precompiled/permissions/permission_gate.hpp"
 
 namespace hanse::precompiled::fisco2 {
 namespace {
 
-// As on 2.x, whoever may deploy contracts may create tables. A committee has its own rule for deployments.
+// As on 2.x, whoever may deploy contracts may create tables.
 Result<bool> may_create_table(Context& call) {
-  if (is_governed(call.config) && permission_of(call.callee, true, call.evm).refusal != 0) return false;
+  if (!committee_lets_deploy(call)) return false;
   return may_write(call, kDeployerList);
 }
 
@@ -62,9 +60,7 @@ Result<void> new_condition(Context& call) {
 Result<Entries> select_entries(Context& call, const TableSchema& table, std::string_view key,
                                const Condition& condition) {
   Entries entries;
-  const auto add_entry = [&](const RowValues& values) -> Result<void> {
-    Entry entry(values.size());
-    for (std::size_t i = 0; i < values.size(); ++i) entry[i] = {table.columns[i], values[i]};
+  const auto add_entry = [&](Entry entry) -> Result<void> {
     std::ranges::sort(entry, {}, &Field::name);
     const std::uint32_t number = TRY(create_object(call, ObjectKind::entry, tars::encode(entry)));
     if (entries.count == 0) entries.first = number;

@@ -12,33 +12,12 @@
 namespace hanse::precompiled::fisco2 {
 namespace {
 
-constexpr std::string_view kSchemaTable = "fisco2_tables";  // stored name → TableSchema
-constexpr std::string_view kRowTablePrefix = "fisco2/";     // hash(key) → ListHead; hash(key) sequence(8) → StoredRow
-
 constexpr std::size_t kValueFieldsSizeMax = 1024;
 constexpr std::uint64_t kRangeGas =
     20;  // For each row that is compared with a range, besides 1 per byte of its bounds.
+constexpr std::uint64_t kComparedRowGas = 2'100;  // Besides 1 per byte.
+constexpr std::uint64_t kSelectedByteGas = 31;
 constexpr std::uint64_t kFieldNameGas = 20;  // For each byte of a new table's field names.
-
-struct ListHead {
-  std::string key;  // Keeps the state readable, since it is addressed by the key's hash.
-  std::uint64_t first = 0;
-  std::uint64_t end = 0;
-  static void fields(auto& self, auto&& field) {
-    field(1, self.key);
-    field(2, self.first);
-    field(3, self.end);
-  }
-};
-
-struct StoredRow {
-  std::uint64_t next = 0;
-  RowValues values;  // The key's column is stored empty.
-  static void fields(auto& self, auto&& field) {
-    field(1, self.next);
-    field(2, self.values);
-  }
-};
 
 // The state entries of one key.
 class RowList {
@@ -60,13 +39,16 @@ class RowList {
     return call_.set_row(state_table_, key_hash_, tars::encode(head));
   }
 
+  // With Feature::fisco2_rules_v2, a row that is only compared costs less, because the journal does not keep it.
   Result<StoredRow> read_row(std::uint64_t sequence) {
-    const auto encoded = TRY(call_.row(state_table_, row_key(sequence)));
-    auto row = TRY(tars::decode<StoredRow>(encoded.value_or(Bytes())));
+    const auto encoded = TRY(call_.has_rules_v2() ? peek_row(sequence) : call_.row(state_table_, row_key(sequence)));
+    auto row = TRY(tars::decode<StoredRow>(encoded ? BytesView(*encoded) : BytesView()));
     if (row.values.empty()) return fail(Code::corrupt, "a row of the table is missing");
     row.values.front() = key_;
     return row;
   }
+  // Pays the rest of the usual price for the row that was read last.
+  Result<void> select_last_row() { return call_.charge(last_row_size_ * kSelectedByteGas); }
   Result<void> write_row(std::uint64_t sequence, StoredRow row) {
     row.values.front().clear();
     return call_.set_row(state_table_, row_key(sequence), tars::encode(row));
@@ -76,6 +58,14 @@ class RowList {
   }
 
  private:
+  Result<std::optional<Bytes>> peek_row(std::uint64_t sequence) {
+    TRY(call_.charge(kComparedRowGas));
+    auto encoded = TRY(call_.journal.peek_row(state_table_, row_key(sequence)));
+    last_row_size_ = encoded ? encoded->size() : 0;
+    TRY(call_.charge(last_row_size_));
+    return encoded;
+  }
+
   Bytes row_key(std::uint64_t sequence) const {
     Bytes key = to_bytes(key_hash_);
     append_be(key, sequence);
@@ -86,6 +76,7 @@ class RowList {
   std::string state_table_;
   std::string_view key_;
   Hash key_hash_;
+  std::size_t last_row_size_ = 0;  // Set only by peek_row().
 };
 
 Result<std::optional<std::size_t>> find_column(Context& call, const TableSchema& table, std::string_view name) {
@@ -115,10 +106,13 @@ Result<std::int64_t> scan(Context& call, const TableSchema& table, RowList& list
     StoredRow row = TRY(list.read_row(sequence));
     bool is_match = true;
     for (std::size_t i = 0; is_match && i < columns.size(); ++i)
-      is_match = matches(condition.ranges[i], row.values[columns[i]]);
+      is_match = row.is_set(columns[i]) && matches(condition.ranges[i], row.values[columns[i]]);
     if (is_match) ++matched;
     const bool is_selected = is_match && matched > condition.offset;
-    if (is_selected) ++selected;
+    if (is_selected) {
+      ++selected;
+      TRY(list.select_last_row());
+    }
     const std::uint64_t next = row.next;
     TRY(visit(sequence, row, is_selected));
     sequence = next;
@@ -141,6 +135,17 @@ Result<Assignments> resolve_entry(Context& call, const TableSchema& table, const
   return assignments;
 }
 
+void assign_fields(const Assignments& assignments, StoredRow& row) {
+  std::vector<bool> is_assigned(row.values.size());
+  for (const auto& [column, value] : assignments) {
+    row.values[column] = value;
+    is_assigned[column] = true;
+  }
+  std::erase_if(row.unset, [&](std::uint32_t column) { return is_assigned[column]; });
+}
+
+}  // namespace
+
 bool is_valid_name(std::string_view name) {
   const auto is_allowed = [](char c) {
     return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || (c >= '0' && c <= '9') || c == '$' || c == '_' ||
@@ -149,12 +154,22 @@ bool is_valid_name(std::string_view name) {
   return !name.empty() && std::ranges::all_of(name, is_allowed);
 }
 
-}  // namespace
-
 std::string join_value_fields(const TableSchema& table) {
   std::string joined;
   for (std::size_t i = 1; i < table.columns.size(); ++i) joined.append(i > 1 ? "," : "").append(table.columns[i]);
   return joined;
+}
+
+std::vector<Field> catalogue_row(const TableSchema& table) {
+  return {{"table_name", table.name}, {"key_field", table.columns.front()}, {"value_field", join_value_fields(table)}};
+}
+
+std::vector<Field> set_fields_of(const TableSchema& table, StoredRow row) {
+  std::vector<Field> fields;
+  fields.reserve(row.values.size());
+  for (std::size_t i = 0; i < std::min(row.values.size(), table.columns.size()); ++i)
+    if (row.is_set(i)) fields.push_back({table.columns[i], std::move(row.values[i])});
+  return fields;
 }
 
 Result<TableSchema> make_schema(Context& call, std::string_view name, std::string_view key_field,
@@ -205,8 +220,8 @@ Result<void> select_rows(Context& call, const TableSchema& table, std::string_vi
                          const RowVisitor& visit) {
   RowList list(call, table, key);
   const ListHead head = TRY(list.read_head());
-  const auto report = [&](std::uint64_t, const StoredRow& row, bool is_selected) {
-    return is_selected ? visit(row.values) : Result<void>();
+  const auto report = [&](std::uint64_t, StoredRow& row, bool is_selected) {
+    return is_selected ? visit(set_fields_of(table, std::move(row))) : Result<void>();
   };
   TRY(scan(call, table, list, head, condition, report));
   return {};
@@ -218,8 +233,10 @@ Result<std::int64_t> insert_row(Context& call, const TableSchema& table, std::st
   RowList list(call, table, key);
   ListHead head = TRY(list.read_head());
   const std::uint64_t sequence = head.end++;
-  StoredRow row{head.end, RowValues(table.columns.size())};
-  for (const auto& [column, value] : assignments) row.values[column] = value;
+  StoredRow row{head.end, std::vector<std::string>(table.columns.size())};
+  for (std::uint32_t column = 1; call.has_rules_v2() && column < table.columns.size(); ++column)
+    row.unset.push_back(column);
+  assign_fields(assignments, row);
   TRY(list.write_row(sequence, std::move(row)));
   TRY(list.write_head(std::move(head)));
   return 1;
@@ -234,7 +251,7 @@ Result<std::int64_t> update_rows(Context& call, const TableSchema& table, std::s
   const ListHead head = TRY(list.read_head());
   return scan(call, table, list, head, condition, [&](std::uint64_t sequence, StoredRow& row, bool is_selected) {
     if (!is_selected) return Result<void>();
-    for (const auto& [column, value] : assignments) row.values[column] = value;
+    assign_fields(assignments, row);
     return list.write_row(sequence, std::move(row));
   });
 }

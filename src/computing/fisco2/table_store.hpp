@@ -10,6 +10,8 @@
 // These functions charge gas, but do not check the table's writers (writers.hpp).
 #pragma once
 
+#include <algorithm>
+
 #include "computing/fisco2/context.hpp"
 #include "computing/fisco2/entry.hpp"
 
@@ -30,8 +32,12 @@ struct TableSchema {
   }
 };
 
+bool is_valid_name(std::string_view name);  // Checks the characters of a table's or a field's name.
 // Returns the value fields, separated by commas.
 std::string join_value_fields(const TableSchema& table);
+
+// Returns the table's row in _sys_tables_, whose first field is the key.
+std::vector<Field> catalogue_row(const TableSchema& table);
 
 // Validates the arguments of createTable, and reverts if they are invalid.
 Result<TableSchema> make_schema(Context& call, std::string_view name, std::string_view key_field,
@@ -39,11 +45,42 @@ Result<TableSchema> make_schema(Context& call, std::string_view name, std::strin
 Result<std::optional<TableSchema>> find_table(Context& call, std::string_view stored_name);
 Result<void> store_table(Context& call, const TableSchema& table);
 
-using RowValues = std::vector<std::string>;  // One for each column. A field that was never set is empty.
-using RowVisitor = std::function<Result<void>(const RowValues&)>;
+// The layout in the state, which exports read too (docs/internals/storage.md).
+constexpr std::string_view kSchemaTable = "fisco2_tables";  // stored name → TableSchema
+constexpr std::string_view kRowTablePrefix = "fisco2/";     // hash(key) → ListHead; hash(key) sequence(8) → StoredRow
+
+struct ListHead {
+  std::string key;  // Keeps the state readable, since it is addressed by the key's hash.
+  std::uint64_t first = 0;
+  std::uint64_t end = 0;
+  static void fields(auto& self, auto&& field) {
+    field(1, self.key);
+    field(2, self.first);
+    field(3, self.end);
+  }
+};
+
+struct StoredRow {
+  std::uint64_t next = 0;
+  std::vector<std::string> values;  // One for each column. The key's column is stored empty.
+  // The sorted columns that were never set. Without Feature::fisco2_rules_v2, they are stored as set and empty.
+  std::vector<std::uint32_t> unset = {};
+
+  bool is_set(std::size_t column) const { return !std::ranges::binary_search(unset, column); }
+  static void fields(auto& self, auto&& field) {
+    field(1, self.next);
+    field(2, self.values);
+    field(3, self.unset);
+  }
+};
+
+// Returns the fields that are set, in the order of the columns.
+std::vector<Field> set_fields_of(const TableSchema& table, StoredRow row);
+
+using RowVisitor = std::function<Result<void>(std::vector<Field>)>;
 
 Result<bool> has_rows(Context& call, const TableSchema& table, std::string_view key);
-// Visits the matching rows in insertion order. A condition on a field that the table lacks matches no row.
+// Visits the matching rows in insertion order. A condition on a field never matches a row that lacks it.
 Result<void> select_rows(Context& call, const TableSchema& table, std::string_view key, const Condition& condition,
                          const RowVisitor& visit);
 

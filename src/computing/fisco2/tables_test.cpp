@@ -74,6 +74,39 @@ TEST_P(Fisco2Tables, CrudFailsWithTheCodesOfTheSdk) {
   EXPECT_EQ(remove(longest, "{}"), 1);
 }
 
+TEST_P(Fisco2Tables, AFieldThatWasNeverSetFailsEveryCondition) {
+  create();
+  insert("old", R"({"b":"1"})");
+  config.features.set(Feature::fisco2_rules_v2);
+  insert("x", R"({"b":"1"})");
+  insert("x", R"({"a":"","b":"2"})");
+  EXPECT_EQ(select("x"), R"([{"k":"x","b":"1"},{"k":"x","a":"","b":"2"}])");
+  for (const std::string_view test : {R"("eq":"")", R"("ne":"5")", R"("lt":"5")", R"("ge":"0")"}) {
+    const std::string condition = fmt::format(R"({{"a":{{{}}}}})", test);
+    EXPECT_EQ(select("x", condition), R"([{"k":"x","a":"","b":"2"}])") << test;
+    EXPECT_EQ(select("old", condition), R"([{"k":"old","a":"","b":"1"}])") << test;
+  }
+  EXPECT_EQ(remove("x", R"({"a":{"lt":"5"}})"), 1);
+  EXPECT_EQ(update("x", R"({"a":"3"})", "{}"), 1);
+  EXPECT_EQ(select("x", R"({"a":{"lt":"5"}})"), R"([{"k":"x","a":"3","b":"1"}])");
+}
+
+TEST_P(Fisco2Tables, ARowThatIsOnlyComparedCostsOneGasPerByte) {
+  create();
+  constexpr std::uint64_t kRows = 20, kSize = 10'000;
+  for (std::uint64_t i = 0; i < kRows; ++i) insert("x", fmt::format(R"({{"a":"{}","b":"{:{}}"}})", i, "", kSize));
+  const auto gas_of = [&](std::string_view condition) {
+    return ask(kCrud, "select(string,string,string,string)", {"t", "x", condition, ""}).gas_used;
+  };
+  const std::string_view none = R"({"a":{"eq":"none"}})";
+  const std::uint64_t all_before = gas_of("{}");
+  EXPECT_GT(gas_of(none), 30 * kRows * kSize);
+  config.features.set(Feature::fisco2_rules_v2);
+  EXPECT_GT(gas_of(none), kRows * kSize);
+  EXPECT_LT(gas_of(none), 2 * kRows * kSize);
+  EXPECT_GE(gas_of("{}"), all_before);
+}
+
 TEST_P(Fisco2Tables, RandomChangesAgreeWithAListOfRows) {
   create();
   Prng prng(7);

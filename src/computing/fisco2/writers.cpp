@@ -6,6 +6,7 @@
 #include "computing/fisco2/json_rows.hpp"
 #include "computing/fisco2/table_store.hpp"
 #include "computing/precompiled/governance/committee.hpp"
+#include "computing/precompiled/permissions/permission_gate.hpp"
 
 namespace hanse::precompiled::fisco2 {
 namespace {
@@ -80,8 +81,8 @@ Result<void> change_writers(Context& call) {
 Result<void> list_writers(Context& call) {
   const std::string list = list_name(TRY(call.arguments.text()));
   JsonRows json;
-  const auto add_row = [&](const RowValues& values) {
-    json.add(access_table().columns, values);
+  const auto add_row = [&](const std::vector<Field>& fields) {
+    json.add(fields);
     return Result<void>();
   };
   TRY(select_rows(call, access_table(), list, {}, add_row));
@@ -101,6 +102,10 @@ Result<void> list_contract_writers(Context& call) { return set_results(call, {st
 Result<bool> may_write(Context& call, std::string_view list) {
   if (!TRY(has_rows(call, access_table(), list))) return true;
   return is_listed(call, list, call.origin);
+}
+
+bool committee_lets_deploy(Context& call) {
+  return !is_governed(call.config) || permission_of(call.callee, true, call.evm).refusal == 0;
 }
 
 Result<void> return_denied(Context& call, std::string_view list) {

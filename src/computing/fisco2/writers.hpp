@@ -18,6 +18,9 @@ constexpr std::string_view kConfigList = "_sys_config_";
 // `list` is one of the names above, or the stored name of a user table.
 Result<bool> may_write(Context& call, std::string_view list);
 
+// Returns false if the group has a committee, and its rule for deployments excludes the caller.
+bool committee_lets_deploy(Context& call);
+
 // These end a call whose signer is not on the list with ReturnCode::permission_denied.
 Result<void> return_denied(Context& call, std::string_view list);
 std::unexpected<Error> revert_denied(Context& call, std::string_view list);

@@ -108,7 +108,8 @@ bridge_vm* Evm::push() {
                                .excess_blob_gas = block_.excess_blob_gas,
                                .blob_base_fee = block_.blob_base_fee.value_or(0),
                                .has_blob_base_fee = block_.blob_base_fee.has_value(),
-                               .has_wasm = block_.has_wasm};
+                               .has_wasm = block_.has_wasm,
+                               .creates_from_zero = block_.creates_from_zero};
     vms_.emplace_back(bridge_vm_new(&config, &HostTable::callbacks(), this));
     CHECK(vms_.back() != nullptr);
   }

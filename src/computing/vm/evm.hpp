@@ -45,6 +45,7 @@ struct BlockInfo {
   bool has_wasm = false;                       // WebAssembly contracts can be deployed and called
   std::int64_t time_s = 0;                     // The timestamp in seconds, for built-in contracts.
   bool removes_destroyed_code = false;         // SELFDESTRUCT removes the code of a contract of any age.
+  bool creates_from_zero = false;              // A contract's first CREATE hashes 0 instead of its nonce, which is 1.
 };
 
 struct Callee {

@@ -235,7 +235,7 @@ const bridge_host& HostTable::callbacks() {
             Evm& evm = *static_cast<Evm*>(host);
             Answer answer{.status = Answered::failed};
             if (!callee->is_delegated) answer = evm.contracts_.run(callee_of(*callee), evm);
-            if (callee->depth == 0 || answer.status == Answered::reverted) evm.remark_ = std::move(answer.remark);
+            if (callee->depth == 0 || answer.status != Answered::ok) evm.remark_ = std::move(answer.remark);
             evm.native_output_ = std::move(answer.output);
             *out = {static_cast<std::int32_t>(answer.status), answer.gas_used, evm.native_output_.data(),
                     evm.native_output_.size()};

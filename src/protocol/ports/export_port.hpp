@@ -15,6 +15,8 @@ namespace hanse::port {
 
 constexpr std::size_t kExportTableCountMax = 1'000;  // names in one query
 constexpr std::size_t kExportTableNameSizeMax = 42;  // without /tables/
+// In a FISCO BCOS 2.x group, this table has a row for each table. A query includes it only by name.
+constexpr std::string_view kFisco2Catalogue = "_sys_tables_";
 
 struct ExportInfo {
   struct Page {
@@ -75,12 +77,15 @@ struct ExportedRow {
   std::string table;  // without /tables/
   std::string key_field;
   std::string key;
-  // Names and values. Columns that were appended after the row's last write are absent.
+  // Names and values. Columns that were appended after the row's last write, or were never set, are absent.
   std::vector<std::pair<std::string, std::string>> values;
   bool is_deletion = false;
+  // Identifies a row of a FISCO BCOS 2.x table, in which keys repeat. The deletion of such a row has no `key`.
+  Bytes id = {};
   static void fields(auto& self, auto&& field) {
     field(1, self.block), field(2, self.table), field(3, self.key_field), field(4, self.key), field(5, self.values);
     field(6, self.is_deletion);
+    field(7, self.id);
   }
 };
 
@@ -91,14 +96,20 @@ struct ExportTableWrites {
     std::vector<ExportedRow> rows;
     BlockNumber last = 0;
     Hash last_hash;
-    static void fields(auto& self, auto&& field) { field(1, self.rows), field(2, self.last), field(3, self.last_hash); }
+    bool has_fisco2_tables = false;  // The group has such tables, and the node has understood `with_ids`.
+    static void fields(auto& self, auto&& field) {
+      field(1, self.rows), field(2, self.last), field(3, self.last_hash);
+      field(4, self.has_fisco2_tables);
+    }
   };
   std::vector<std::string> tables;  // empty selects all
   BlockNumber after = 0;
   Hash after_hash;
   BlockNumber last = 0;
+  bool with_ids = false;  // The reader understands ExportedRow::id. Release 0.4.0 would merge the rows of a key.
   static void fields(auto& self, auto&& field) {
     field(1, self.tables), field(2, self.after), field(3, self.after_hash), field(4, self.last);
+    field(5, self.with_ids);
   }
 };
 
@@ -112,7 +123,13 @@ struct ExportTableRows {
   std::vector<std::string> tables;  // empty selects all
   BlockNumber block = 0;
   Bytes start;
-  static void fields(auto& self, auto&& field) { field(1, self.tables), field(2, self.block), field(3, self.start); }
+  bool with_ids = false;                // As in ExportTableWrites.
+  std::optional<std::string> key = {};  // Lets the node skip other keys' rows in FISCO BCOS 2.x tables.
+  static void fields(auto& self, auto&& field) {
+    field(1, self.tables), field(2, self.block), field(3, self.start);
+    field(4, self.with_ids);
+    field(5, self.key);
+  }
 };
 
 struct ExportedContract {

@@ -45,11 +45,13 @@ struct GetGroupInfo {
     bool is_wasm = false;            // set by the WASM port, not by the node
     BlockNumber genesis_number = 0;  // The blocks before it were imported.
     bool reserved = false;           // Its tag must not be reused: 0.4.0 reads it as `strict_nonces`.
+    TimeMs view_timeout_ms = 0;      // This node's. Release 0.4.0 does not report it.
     static void fields(auto& self, auto&& field) {
       field(1, self.config), field(2, self.genesis), field(3, self.self), field(4, self.node_name);
       field(5, self.is_wasm);
       field(6, self.genesis_number);
       field(7, self.reserved);
+      field(8, self.view_timeout_ms);
     }
   };
   static void fields(auto&, auto&&) {}

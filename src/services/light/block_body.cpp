@@ -89,6 +89,8 @@ void complete_receipts(const Block& block, Body& body) {
     // The address of a Liquid deployment follows from its path, which is not in the transaction's leaf.
     const bool may_have_path = tx.kind == TransactionKind::native && block.config.features.has(Feature::wasm);
     if (may_have_path && decode_liquid_deployment(tx.input)) continue;
+    // That of a 2.x deployment follows from the sender's nonce, which is in the state.
+    if (tx.kind == TransactionKind::native && block.config.features.has(Feature::fisco2_addresses)) continue;
     const Suite suite = block.config.suite;
     receipt.contract_address = tx.kind == TransactionKind::web3 ? created_address(suite, tx.sender, tx.nonce)
                                                                 : created_address(suite, tx.sender, tx.hash, tx.input);

@@ -433,6 +433,14 @@ Result<std::optional<BytesView>> Journal::row(std::string_view table, BytesView 
   return value ? std::optional<BytesView>(*value) : std::nullopt;
 }
 
+Result<std::optional<Bytes>> Journal::peek_row(std::string_view table, BytesView key) {
+  const Bytes state_key = table_key(table, key);
+  const std::uint32_t at = rows_.find(state_key);
+  auto value = at != kAbsent && rows_[at].unread == 0 ? rows_[at].current : get(state_key);
+  if (error_) return std::unexpected(*error_);
+  return value;
+}
+
 Result<void> Journal::set_row(std::string_view table, BytesView key, std::optional<Bytes> value) {
   const std::uint32_t at = find_row(table_key(table, key));
   if (at == kAbsent) return std::unexpected(*error_);

@@ -112,6 +112,7 @@ class Journal {
   // asks for the size may find that he cannot pay for the value.
   Result<std::size_t> row_size(std::string_view table, BytesView key);      // 0: there is none
   Result<std::optional<BytesView>> row(std::string_view table, BytesView key);  // until the next call
+  Result<std::optional<Bytes>> peek_row(std::string_view table, BytesView key);  // Keeps no copy of the row.
   Result<void> set_row(std::string_view table, BytesView key, std::optional<Bytes> value);
 
   Suite suite() const { return suite_; }

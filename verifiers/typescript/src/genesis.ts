@@ -20,7 +20,7 @@ type Line = [key: string, value: string | bigint | boolean];
 const kFeatures = ['evm_osaka', 'write_set_root', 'precompiled', 'membership', 'system_contracts', 'call_address_error', 'sharding',
   'block_hash_history', 'native_limits', 'native_rules', 'governance', 'state_trie', 'ethereum_header', 'privacy_contracts',
   'execution_v2', 'messages_v2', 'wasm', 'tx_identity_v2', 'confidential_payments', 'timed_governance', 'adjustable_limits',
-  'fisco2_rules', 'payment_ids', 'explicit_grants', 'no_ring_signatures'];
+  'fisco2_rules', 'payment_ids', 'explicit_grants', 'no_ring_signatures', 'fisco2_addresses', 'fisco2_rules_v2'];
 const kSizeMax = 16 << 20;
 
 // Blanks include U+200B, which word processors put around what is copied out of them.

@@ -11,6 +11,7 @@
 #include "computing/executor/run_parts.hpp"
 #include "computing/vm/assembler.hpp"
 #include "computing/vm/tracer.hpp"
+#include "protocol/created_address.hpp"
 #include "protocol/status.hpp"
 #include "testing/source_dir.hpp"
 
@@ -140,9 +141,9 @@ TEST_P(Fisco2Solidity, AFailureIsACodeThatOnlyTheMessageExplains) {
   const Receipt left_out = send(built_in(0x1008), encode_call("listOperators()", {}));
   EXPECT_EQ(left_out.status, number_of(TransactionStatus::precompiled_error));
   EXPECT_EQ(left_out.output, int_result(-50190));
-  EXPECT_TRUE(left_out.message.contains("hanse committee"));
+  EXPECT_TRUE(left_out.message.contains("feature_fisco2_rules_v2"));
   const CallResult queried = query(built_in(0x1008), encode_call("listOperators()", {}));
-  EXPECT_TRUE(abi::error_text(queried.output).value().contains("hanse committee"));
+  EXPECT_TRUE(abi::error_text(queried.output).value().contains("feature_fisco2_rules_v2"));
 }
 
 TEST_P(Fisco2Solidity, AStaticCallChangesObjectsButNoRows) {
@@ -247,6 +248,43 @@ TEST_P(Fisco2Solidity, ADestroyedContractCannotBeCalled) {
   EXPECT_EQ(receipt.status, number_of(TransactionStatus::call_address_error));
   EXPECT_EQ(receipt.message, "reverted: CallAddressError");
   EXPECT_EQ(send(inventory, {}).status, 0) << "a transaction without data needs no code";
+}
+
+TEST_P(Fisco2Solidity, TheMessageNamesAQueryThatRunsOutOfGas) {
+  for (int i = 0; i < 100; ++i) add("item", i);
+  config.tx_gas_limit = 200'000;
+  const Receipt receipt = send(inventory, encode_call("remove(string,string)", {"ann", "none"}));
+  EXPECT_TRUE(receipt.message.contains("remove(string,address) ran out of gas")) << receipt.message;
+}
+
+TEST(Fisco2Addresses, FollowTheNumberOfEarlierDeployments) {
+  Fisco2Chain chain;
+  const vm::Assembly factory = vm::Assembly().push(0).push(0).push(0).op({vm::CREATE}).return_top();
+  const auto nth = [](const Address& creator, std::uint64_t n) { return created_address(Suite::standard, creator, n); };
+  const auto child_of = [&](const Address& contract) {
+    return Address::of(BytesView(chain.send(contract, {}).output).last(20));
+  };
+  const Address older = chain.deploy(factory);
+  EXPECT_NE(older, nth(chain.alice, 0));
+  EXPECT_EQ(child_of(older), nth(older, 1));
+
+  chain.config.features.set(Feature::fisco2_addresses);
+  const Address first = chain.deploy(factory);
+  EXPECT_EQ(first, nth(chain.alice, 0));
+  EXPECT_EQ(child_of(first), nth(first, 0));
+  EXPECT_EQ(child_of(first), nth(first, 1));
+  const Bytes invalid{0xfe};
+  EXPECT_NE(chain.append({chain.native(chain.alice, std::nullopt, invalid)}).receipts.at(0).status, 0);
+  EXPECT_EQ(chain.deploy(factory), nth(chain.alice, 2)) << "a failed deployment counts, and a call does not";
+
+  const auto list = [&](std::string_view change) {
+    chain.send(built_in(0x1005), encode_call(change, {"_sys_tables_", to_hex0x(address(2))}));
+  };
+  list("insert(string,string)");
+  EXPECT_EQ(chain.append({chain.native(chain.alice, std::nullopt, invalid)}).receipts.at(0).status,
+            number_of(TransactionStatus::permission_denied));
+  list("remove(string,string)");
+  EXPECT_EQ(chain.deploy(factory), nth(chain.alice, 3)) << "a denied deployment does not count";
 }
 
 // The parameter says whether the group has Feature::fisco2_rules.

@@ -24,7 +24,7 @@ final class Genesis {
       "call_address_error", "sharding", "block_hash_history", "native_limits", "native_rules", "governance", "state_trie",
       "ethereum_header", "privacy_contracts", "execution_v2", "messages_v2", "wasm", "tx_identity_v2",
       "confidential_payments", "timed_governance", "adjustable_limits", "fisco2_rules", "payment_ids",
-      "explicit_grants", "no_ring_signatures");
+      "explicit_grants", "no_ring_signatures", "fisco2_addresses", "fisco2_rules_v2");
 
   final Suite suite;
   final String chain, group, canonicalText, fingerprint;
