@@ -59,6 +59,27 @@ uint16_t hanse_sm_suite(const struct hanse_sm_session* session);  // its number 
 // 32 bytes that both sides of an established session share, and no other session. 1: done.
 int hanse_sm_export_key(struct hanse_sm_session* session, struct hanse_sm_bytes label, uint8_t* key);
 
+// The functions from here to hanse_sm_open() are the parts of the suite ECDHE_SM4_CBC_SM3 that the system's OpenSSL
+// lacks. Those that return an int return 1 on success.
+enum { HANSE_SM_SECRET_SIZE = 48, HANSE_SM_MAC_SIZE = 32, HANSE_SM_BLOCK_SIZE = 16, HANSE_SM_HEADER_SIZE = 13 };
+
+// SM2 key agreement (GB/T 32918.3). Private keys are PKCS#8, and `peer_key` is a SubjectPublicKeyInfo.
+struct hanse_sm_agreement {
+  int is_initiator;
+  struct hanse_sm_bytes key, ephemeral_key, peer_key, peer_point;
+};
+int hanse_sm_agree(const struct hanse_sm_agreement* agreement, uint8_t* secret);
+
+// Protects the records of one direction as TLS 1.2 does: HMAC-SM3, then SM4-CBC with an explicit IV.
+struct hanse_sm_cipher;
+struct hanse_sm_cipher* hanse_sm_cipher_new(const uint8_t* mac_key, const uint8_t* key, int seals);
+void hanse_sm_cipher_free(struct hanse_sm_cipher* cipher);
+// Both work in place, and the plaintext starts one block into `record`. `header` holds the sequence number, type and
+// version; they complete it. `size` is that of the input, and becomes that of the output. Sealing needs room for the
+// MAC and one more block. Opening takes the same time for any padding.
+int hanse_sm_seal(struct hanse_sm_cipher* cipher, uint8_t* header, uint8_t* record, size_t* size);
+int hanse_sm_open(struct hanse_sm_cipher* cipher, uint8_t* header, uint8_t* record, size_t* size);
+
 // Returns the SSL_R_ code of this thread's last failure, or 0 if it has none. Taking the reason clears the code.
 int hanse_sm_reason_code(void);
 // Why this thread's last call failed; the text lives as long as the program.

@@ -46,8 +46,8 @@ Result<GroupFiles> make_group(const ChainPlan& plan, std::size_t index, TimeMs n
 
 Result<void> write_identities(node::FolderWriter& writer, const ChainPlan& plan) {
   const auto validity = x509::Validity::days(plan.certificate_days);
-  const auto authority =
-      TRY(write_authority(writer, chain_name_of(plan.chain_id) + "-ca", validity, plan.certificates));
+  const auto authority = TRY(write_authority(writer, chain_name_of(plan.chain_id) + "-ca", validity, plan.certificates,
+                                             plan.fisco2_rules ? x509::KeyType::rsa : x509::KeyType::p256));
   const std::string recovery_key = TRY(create_recovery_key());
   writer.file(kRecoveryKeyFile, recovery_key, kSecretMode);
   for (std::size_t i = 0; i < plan.node_count; ++i) {

@@ -116,7 +116,8 @@ Result<Genesis> planned_genesis(const ChainPlan& plan, std::size_t index, const 
   config.features = Features::newest();
   if (plan.fisco_permissions) config.features.bits &= ~(1ULL << std::to_underlying(Feature::explicit_grants));
   if (plan.native_rules) config.features.set(Feature::native_rules);
-  if (plan.fisco2_rules) config.features.set(Feature::fisco2_rules);
+  for (const Feature feature : {Feature::fisco2_rules, Feature::fisco2_addresses, Feature::fisco2_rules_v2})
+    if (plan.fisco2_rules) config.features.set(feature);
   config.features.set(Feature::state_trie);
   if (!plan.native_rules && group.suite == Suite::standard) config.features.set(Feature::ethereum_header);
   config.empty_blocks = plan.empty_blocks;

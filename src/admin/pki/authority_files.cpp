@@ -222,7 +222,7 @@ Result<x509::Identity> Authority::replace(Suite suite, CertificateChange& change
     return fail(Code::not_supported,
                 "cannot replace a CA named \"ca\": its files would conflict with those of the new CA");
   TRY(check_issuing_clock(folder_of_nodes_, wall_clock_ms()));
-  auto next = TRY(x509::create_authority(next_name(name()), x509::Validity::days(days_), suite));
+  auto next = TRY(x509::create_authority(next_name(name()), x509::Validity::days(days_), suite, key_type()));
   const auto as_saved = [this](const std::string& key) {
     return password_.empty() ? Result<std::string>(key) : x509::close_key(key, password_);
   };

@@ -54,6 +54,7 @@ class Authority {
   // Records a copy of a certificate that was issued elsewhere or by an earlier release.
   void keep(const std::string& certificate, CertificateChange& change) const;
   Suite suite() const { return x509::suite_of(identity_.certificate); }
+  x509::KeyType key_type() const { return x509::key_type_of(identity_.certificate); }
   bool has_revoked(const std::string& certificates) const;  // Returns true if any of them is revoked.
   // Fails with Code::refused if a revoked certificate has the same key as this one.
   Result<void> check_key_not_revoked(const std::string& certificate) const;

@@ -19,8 +19,9 @@ void write_files(const std::string& folder, const std::vector<ClientFile>& files
 
 // Returns a certificate request for the client's keys, and generates any that are missing.
 Result<std::string> request_for(const std::string& folder, const std::string& name, const std::string& present,
-                                Suite suite, CertificateChange& change) {
-  const std::string key = present.empty() ? x509::create_key(suite) : x509::complete_key(present, suite);
+                                Suite suite, bool is_rsa, CertificateChange& change) {
+  const x509::KeyType type = is_rsa ? x509::KeyType::rsa : x509::KeyType::p256;
+  const std::string key = present.empty() ? x509::create_key(suite, type) : x509::complete_key(present, suite);
   auto request = x509::make_request(name, key);
   if (request && key != present) write_files(folder, client_files("", "", key), change);
   return request;
@@ -57,8 +58,11 @@ Result<void> certify_local_client(ClientCertificateRequest options, const std::s
                                   CertificateChange& change, CertificateReport& report) {
   options.to = client_folder(options.folder, options.name);
   const auto authority = TRY(Authority::open(options.authority, options.folder));
-  const bool was_revoked = authority.has_revoked(read_client_certificates(options.to));
-  const auto request = TRY(request_for(options.to, options.name, was_revoked ? "" : key, authority.suite(), change));
+  const std::string before = read_client_certificates(options.to);
+  const bool is_rsa =
+      options.rsa || (before.empty() ? authority.key_type() : x509::key_type_of(before)) == x509::KeyType::rsa;
+  const std::string kept = authority.has_revoked(before) ? "" : key;
+  const auto request = TRY(request_for(options.to, options.name, kept, authority.suite(), is_rsa, change));
   TRY(certify_request(options, authority, request, nodes, change, report));
   return {};
 }
@@ -86,7 +90,8 @@ Result<void> plan_client_request(const ClientCertificateRequest& options, const 
                                  CertificateReport& report) {
   const std::string key_file = options.to + "/sdk.key", file = options.to + "/sdk.csr";
   const auto key = TRY(node::path_exists(key_file) ? read_client_keys(options.to) : Result<std::string>(""));
-  const auto text = TRY(request_for(options.to, options.name, key, options.sm ? Suite::sm : Suite::standard, change));
+  const Suite suite = options.sm ? Suite::sm : Suite::standard;
+  const auto text = TRY(request_for(options.to, options.name, key, suite, options.rsa, change));
   change.write(file, text, kPublicMode);
   report.done.push_back(
       fmt::format("wrote certificate request {} for {}; the private key stays in {}", file, options.name, key_file));

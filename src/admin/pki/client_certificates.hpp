@@ -14,6 +14,7 @@ struct ClientCertificateRequest {
   AuthorityOptions authority;
   bool sm = false;  // also requests TLCP certificates
   Risks accepted = {};
+  bool rsa = false;  // A new key is RSA, whatever the CA's is.
 };
 
 // Creates a key and a certificate in clients/NAME. Fails with in_use if that directory exists.

@@ -12,8 +12,8 @@
 namespace hanse::admin {
 
 Result<x509::Identity> write_authority(node::FolderWriter& writer, std::string_view name, x509::Validity validity,
-                                       Suite suite) {
-  auto authority = TRY(x509::create_authority(name, validity, suite));
+                                       Suite suite, x509::KeyType type) {
+  auto authority = TRY(x509::create_authority(name, validity, suite, type));
   writer.file("ca/ca.crt", authority.certificate, kPublicMode);
   writer.file("ca/ca.key", authority.key, kSecretMode);
   auto sdk = TRY(x509::issue(authority, "sdk", x509::Usage::client, validity));

@@ -17,7 +17,7 @@ constexpr const char* kClientAuthority = "conf/clients-ca.crt";  // Used if clie
 
 // Creates a CA and writes ca/ and sdk/.
 Result<x509::Identity> write_authority(node::FolderWriter& writer, std::string_view name, x509::Validity validity,
-                                       Suite suite);
+                                       Suite suite, x509::KeyType type = x509::KeyType::p256);
 // Errors: io, which says who can issue certificates instead.
 Result<x509::Identity> load_authority(const std::string& folder);
 

@@ -86,9 +86,11 @@ Result<void> plan_node_renewal(const NodeCertificateRequest& options, const Node
   const auto authority = TRY(Authority::open(options.authority, options.folder));
   for (const node::NodeConfig& node : nodes) {
     const std::string before = read_pem_file(node.gateway.cert_file).value_or("");
-    const bool was_revoked = authority.has_revoked(before), is_new = options.new_key || was_revoked;
-    const auto present =
-        TRY(is_new ? Result<std::string>(x509::create_key()) : read_open_key_file(node.gateway.key_file));
+    const x509::KeyType type = options.rsa ? x509::KeyType::rsa : x509::key_type_of(before);
+    const bool was_revoked = authority.has_revoked(before);
+    const bool is_new = options.new_key || was_revoked || type != x509::key_type_of(before);
+    const auto present = TRY(is_new ? Result<std::string>(x509::create_key(Suite::standard, type))
+                                    : read_open_key_file(node.gateway.key_file));
     const std::string key = x509::complete_key(present, authority.suite());
     const auto request = TRY(request_of(node, key));
     authority.keep(before, change);
@@ -123,10 +125,10 @@ Result<void> plan_node_request(const NodeCertificateRequest& options, const Node
   const std::vector<CertificateEntry> rows = certificates_of_node(node).value_or(std::vector<CertificateEntry>());
   const bool was_revoked = std::ranges::any_of(rows, &CertificateEntry::revoked);
   // After an earlier request the key no longer fits the revoked certificate, and that request must stay valid.
-  const bool needs_new_key =
-      was_revoked && x509::certifies_key(read_pem_file(node.gateway.cert_file).value_or(""), present);
+  const std::string before = read_pem_file(node.gateway.cert_file).value_or("");
+  const bool needs_new_key = was_revoked && x509::certifies_key(before, present);
   const std::string kept =
-      needs_new_key ? x509::create_key(x509::suite_of(read_pem_file(node.gateway.cert_file).value_or(""))) : present;
+      needs_new_key ? x509::create_key(x509::suite_of(before), x509::key_type_of(before)) : present;
   const std::string key = x509::complete_key(kept, options.sm ? Suite::sm : Suite::standard);
   const auto text = TRY(request_of(node, key));
   if (key != present) write_key(node, key, change);

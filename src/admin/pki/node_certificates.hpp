@@ -26,6 +26,7 @@ struct NodeCertificateRequest {
   bool new_key = false;
   bool sm = false;  // also requests TLCP certificates
   Risks accepted = {};
+  bool rsa = false;  // Replaces a key that is not RSA.
 };
 
 // Issues new certificates with the local CA, including Web3 certificates that came from it. A node gets a new key with

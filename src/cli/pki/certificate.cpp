@@ -121,6 +121,7 @@ void add_certificate(Commands& commands) {
   renewed.add_flag(
       "--new-key", options->new_key,
       "also generate a new key; if the old key has been compromised, run `hanse certificate revoke` first");
+  renewed.add_flag("--rsa", options->rsa, "switch to an RSA key, which some FISCO BCOS 2.x clients need");
   add_authority_options(renewed, options->authority);
   Command& asked = add("request", "create a certificate signing request (PKCS#10) for a node",
                        "hanse certificate request ./node0 node0.csr", request_node_certificate);
@@ -149,10 +150,10 @@ void add_client(Commands& commands) {
     return commands.add(noun, verb, description, example,
                         [options, action](Format) { return answer_from(action(*options)); });
   };
-  for (Command* app : {&add("new", "create a client key and certificate in clients/NAME",
-                            "hanse client new ./mychain payments", create_client_certificate),
-                       &add("renew", "renew a client certificate, keeping its key",
-                            "hanse client renew ./mychain payments", renew_client_certificate)}) {
+  Command& created = add("new", "create a client key and certificate in clients/NAME",
+                         "hanse client new ./mychain payments", create_client_certificate);
+  for (Command* app : {&created, &add("renew", "renew a client certificate, keeping its key",
+                                      "hanse client renew ./mychain payments", renew_client_certificate)}) {
     app->add_option("DIR", options->folder, "chain directory")->required();
     app->add_option("NAME", options->name, "client name")->required();
     add_authority_options(*app, options->authority);
@@ -162,6 +163,8 @@ void add_client(Commands& commands) {
   asked.add_option("FOLDER", options->to, "output directory for sdk.key and sdk.csr")->required();
   asked.add_option("NAME", options->name, "client name")->required();
   asked.add_flag("--sm", options->sm, "also request TLCP certificates, generating two SM2 keys if needed");
+  for (Command* app : {&created, &asked})
+    app->add_flag("--rsa", options->rsa, "generate an RSA key, which some FISCO BCOS 2.x clients need");
   Command& issued = add("issue", "issue a client certificate from a signing request",
                         "hanse client issue ./mychain sdk.csr ./for-payments", issue_client_certificate);
   issued.add_option("DIR", options->folder, "chain directory")->required();

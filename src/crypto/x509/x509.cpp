@@ -5,6 +5,7 @@
 #include <arpa/inet.h>
 #include <openssl/bn.h>
 #include <openssl/evp.h>
+#include <openssl/rsa.h>
 #include <openssl/x509v3.h>
 
 #include <algorithm>
@@ -74,8 +75,11 @@ std::vector<Extension> extensions_for(std::string_view name, Usage usage, const 
 constexpr std::array kKeyUsages{"critical,digitalSignature", "critical,digitalSignature,nonRepudiation",
                                 "critical,keyEncipherment,dataEncipherment,keyAgreement"};
 
-Pkey new_key(Suite suite) {
-  Pkey key(suite == Suite::sm ? EVP_PKEY_Q_keygen(nullptr, nullptr, "SM2") : EVP_EC_gen("P-256"));
+Pkey new_key(Suite suite, KeyType type = KeyType::p256) {
+  constexpr unsigned kRsaBits = 3072;  // As strong as P-256.
+  Pkey key(suite == Suite::sm     ? EVP_PKEY_Q_keygen(nullptr, nullptr, "SM2")
+           : type == KeyType::rsa ? EVP_RSA_gen(kRsaBits)
+                                  : EVP_EC_gen("P-256"));
   CHECK(key);
   return key;
 }
@@ -182,12 +186,12 @@ Result<std::string> alternative_names(std::span<const std::string> hosts) {
 
 }  // namespace
 
-Result<Identity> create_authority(std::string_view name, Validity validity, Suite suite) {
+Result<Identity> create_authority(std::string_view name, Validity validity, Suite suite, KeyType type) {
   TRY(check_name(name));
   Identity authority;
   for (const Suite part : {Suite::standard, Suite::sm}) {
     if (part > suite) break;
-    const Pkey key = new_key(part);
+    const Pkey key = new_key(part, type);
     const auto certificate = TRY(certify(name, key.get(), validity,
                                          {{NID_basic_constraints, "critical,CA:TRUE,pathlen:1"},
                                           {NID_key_usage, "critical,keyCertSign,cRLSign"},
@@ -200,7 +204,7 @@ Result<Identity> create_authority(std::string_view name, Validity validity, Suit
 }
 
 Result<Identity> issue(const Identity& authority, std::string_view name, Usage usage, Validity validity) {
-  std::string key = create_key(suite_of(authority.certificate));
+  std::string key = create_key(suite_of(authority.certificate), key_type_of(authority.certificate));
   const auto request = make_request(name, key);
   auto certificate = TRY(request ? answer_request(authority, *request, name, usage, validity) : request);
   return Identity{std::move(certificate), std::move(key)};
@@ -284,7 +288,16 @@ Result<std::vector<std::string>> hosts_of(std::string_view certificate) {
   return hosts;
 }
 
-std::string create_key(Suite suite) { return complete_key(hanse::to_pem(new_key(Suite::standard).get(), ""), suite); }
+std::string create_key(Suite suite, KeyType type) {
+  return complete_key(hanse::to_pem(new_key(Suite::standard, type).get(), ""), suite);
+}
+
+KeyType key_type_of(std::string_view certificate) {
+  const auto all = read_certificates(certificate);
+  const EVP_PKEY* key = all ? X509_get0_pubkey(all->front().get()) : nullptr;
+  ERR_clear_error();
+  return key != nullptr && EVP_PKEY_is_a(key, "RSA") == 1 ? KeyType::rsa : KeyType::p256;
+}
 
 std::string complete_key(std::string key, Suite suite) {
   if (suite == Suite::standard) return key;

@@ -24,6 +24,9 @@ enum class Usage : std::uint8_t {
   client,    // the client's side only
 };
 
+// The algorithm of the key that is not SM2. Several FISCO BCOS 2.x clients cannot use P-256, and all can use RSA-3072.
+enum class KeyType : std::uint8_t { p256, rsa };
+
 // Seconds relative to now. A little of the past allows for clocks that differ.
 struct Validity {
   std::int64_t from_s = -3600;
@@ -38,11 +41,14 @@ struct Identity {
 };
 
 // `name` is the common name: 1 to 64 of A–Z a–z 0–9 . _ -   Errors: bad_certificate.
-Result<Identity> create_authority(std::string_view name, Validity validity, Suite suite = Suite::standard);
+Result<Identity> create_authority(std::string_view name, Validity validity, Suite suite = Suite::standard,
+                                  KeyType type = KeyType::p256);
+// The new keys have the suite and type of the authority's.
 Result<Identity> issue(const Identity& authority, std::string_view name, Usage usage, Validity validity);
 
 // A key whose owner asks an authority for a certificate (PKCS#10, RFC 2986), so that the key stays where it is.
-std::string create_key(Suite suite = Suite::standard);   // PEM, as in Identity
+std::string create_key(Suite suite = Suite::standard, KeyType type = KeyType::p256);  // PEM, as in Identity
+KeyType key_type_of(std::string_view certificate);       // rsa: the first one certifies an RSA key
 std::string complete_key(std::string key, Suite suite);  // adds the SM2 keys if they are lacking
 Suite suite_of(std::string_view certificates);           // sm: one of them certifies an SM2 key
 Result<std::string> make_request(std::string_view name, std::string_view key);

@@ -120,7 +120,8 @@ void HttpConnection::on_read(ErrorCode error, std::size_t count) {
 bool HttpConnection::lets_in() {
   if (side_.tls && buffer_[begin_] == '\x16') {
     was_asked_for_certificate_ = requires_certificate(*side_.tls);
-    socket_->begin_tls(side_.tls, {buffer_.data() + begin_, end_ - begin_});
+    const auto& allows_fisco2 = shared_.config.allows_fisco2_tls;
+    socket_->begin_tls(side_.tls, {buffer_.data() + begin_, end_ - begin_}, allows_fisco2 && allows_fisco2());
     begin_ = end_ = 0;
     request_since_ = side_.now;
     return false;
@@ -225,6 +226,10 @@ void HttpConnection::dispatch() {
   HttpRequest request = parser_.take();
   shared_.hold_request(request_bytes_, 0);
   describe_client(request);
+  if (socket_->uses_fisco2_tls()) {
+    refuse(403, "secp256k1 and the SM TLS of FISCO BCOS 2.x are accepted only for its Channel protocol");
+    return;
+  }
   if (const auto& policy = shared_.config.origin_policy) {
     if (const auto allowed = check_request(*policy, request); !allowed) {
       turn_away(allowed.error());

@@ -50,6 +50,8 @@ struct HttpServerConfig {
   std::optional<OriginPolicy> origin_policy = {};
   // If set, it decides on each WebSocket handshake, and the server's own WebSocket handler is not used.
   UpgradeCheck upgrade_check = {};
+  // While it returns true, new connections get TlsEngine::allow_fisco2(). Those that need it cannot send HTTP requests.
+  std::function<bool()> allows_fisco2_tls = {};
 };
 
 // Answers exactly once. Dropped without an answer, it answers 500.

@@ -61,14 +61,17 @@ std::size_t HttpSocket::untaken_bytes() const {
 
 bool HttpSocket::is_shaking_hands() const { return tls_ && !tls_->engine.is_established(); }
 
+bool HttpSocket::uses_fisco2_tls() const { return tls_ && tls_->engine.uses_fisco2(); }
+
 TlsPeer HttpSocket::tls_peer() const { return tls_->engine.peer(); }
 
 Result<void> HttpSocket::judge_by(std::shared_ptr<const TlsContext> context) {
   return tls_ ? tls_->engine.judge_by(std::move(context)) : Result<void>();
 }
 
-void HttpSocket::begin_tls(std::shared_ptr<const TlsContext> context, std::string_view received) {
+void HttpSocket::begin_tls(std::shared_ptr<const TlsContext> context, std::string_view received, bool allows_fisco2) {
   tls_ = std::make_shared<Tls>(std::move(context));
+  if (allows_fisco2) tls_->engine.allow_fisco2();
   CHECK(received.size() <= tls_->ciphertext.size());
   std::ranges::copy(as_bytes(received), tls_->ciphertext.begin());
   tls_->engine.feed(BytesView(tls_->ciphertext).first(received.size()));

@@ -22,13 +22,14 @@ class HttpSocket : public std::enable_shared_from_this<HttpSocket> {
   std::optional<Tcp::endpoint> remote() const;
   bool is_from_here() const;  // over the loopback interface
 
-  void begin_tls(std::shared_ptr<const TlsContext> context,
-                 std::string_view received);  // what came before it was clear
+  void begin_tls(std::shared_ptr<const TlsContext> context, std::string_view received,  // what came before it was clear
+                 bool allows_fisco2 = false);
   // Performs a client's handshake. Nothing may be read or written until `done` is called. If the handshake or the
   // session fails for a reason of TLS, tls_problem() describes it.
   void dial_tls(std::shared_ptr<const TlsContext> context, std::move_only_function<void(ErrorCode)> done);
   bool has_tls() const { return tls_ != nullptr; }
   bool is_shaking_hands() const;
+  bool uses_fisco2_tls() const;
   TlsPeer tls_peer() const;  // Requires a completed handshake. Empty if the client was not asked for a certificate.
   Result<void> judge_by(std::shared_ptr<const TlsContext> context);     // TlsEngine::judge_by; without TLS all is well
   const std::optional<Error>& tls_problem() const { return problem_; }  // why the client was not let in

@@ -155,6 +155,8 @@ Result<void> TlsContext::offer_all(TlsFiles files) {
   if (offers_.empty())
     return fail(Code::bad_certificate, "{} has {} SM2 certificates, so it cannot be used with `protocols = {}`",
                 files.certificate.path, own_->signing.certificate ? "only" : "no", fmt::join(items, ", "));
+  if (const Offer* tlcp = find(TlsProtocol::tlcp); tlcp && tlcp_suites_in(items).contains(kEcdheSm4CbcSm3.name))
+    fisco2_sm_ = Offer{TlsProtocol::fisco2_sm, tlcp->certificate_hash, fisco2_sm_method(*own_)};
   files_ = std::move(files);
   return {};
 }
@@ -221,10 +223,11 @@ void TlsEngine::feed(BytesView ciphertext) {
 Result<void> TlsEngine::begin_by_hello() {
   if (!hello_.empty() || !protocol_of_hello(pipe_.in)) append(hello_, std::exchange(pipe_.in, {}));
   const BytesView received = hello_.empty() ? pipe_.in : BytesView(hello_);
-  const auto protocol = protocol_of_hello(received);
+  auto protocol = protocol_of_hello(received);
   if (!protocol) return {};
   pipe_.in = received;
-  offer_ = origin_->find(*protocol);
+  if (protocol == TlsProtocol::fisco2_sm && !(pipe_.allows_fisco2 && origin_->fisco2_sm_)) protocol = TlsProtocol::tls;
+  offer_ = protocol == TlsProtocol::fisco2_sm ? &*origin_->fisco2_sm_ : origin_->find(*protocol);
   if (!offer_ && protocol != TlsProtocol::tlcp)
     offer_ = origin_->find(protocol == TlsProtocol::tls ? TlsProtocol::tls_sm : TlsProtocol::tls);
   if (offer_) {
@@ -287,7 +290,8 @@ void TlsEngine::write(BytesView plaintext) {
   records_ += 1 + plaintext.size() / kRecordBytes;
   if (records_ > records_per_key_ && session_->renew_key()) records_ = 0;  // it leaves with what is written next
   broken_ = !session_->write(plaintext);
-  if (protocol() == TlsProtocol::tlcp && (bytes_ += plaintext.size()) > records_per_key_ * kRecordBytes) close();
+  const bool keeps_key = protocol() == TlsProtocol::tlcp || protocol() == TlsProtocol::fisco2_sm;
+  if (keeps_key && (bytes_ += plaintext.size()) > records_per_key_ * kRecordBytes) close();
 }
 
 bool TlsEngine::is_established() const { return session_ && session_->is_established(); }
@@ -298,6 +302,8 @@ void TlsEngine::close() {
 }
 
 std::string TlsEngine::suite() const { return session_->suite(); }
+
+bool TlsEngine::uses_fisco2() const { return protocol() == TlsProtocol::fisco2_sm || session_->uses_secp256k1(); }
 
 TlsPeer TlsEngine::peer() const {
   const X509* certificate = session_->peer_certificate();

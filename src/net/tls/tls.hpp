@@ -97,6 +97,7 @@ class TlsContext {
   std::unique_ptr<const TlsTrust> trust_;
   std::unique_ptr<const TlsCredentials> own_;
   std::vector<Offer> offers_;
+  std::optional<Offer> fisco2_sm_;
   TlsFiles files_;
 };
 
@@ -121,6 +122,7 @@ struct TlsPipe {
   Bytes out;
   const TlsTrust* trust = nullptr;
   std::optional<Error> certificate_problem;
+  bool allows_fisco2 = false;
 
   std::size_t take(std::span<std::uint8_t> into);  // from `in`
 };
@@ -135,6 +137,9 @@ class TlsEngine {
   ~TlsEngine();
   TlsEngine(const TlsEngine&) = delete;
 
+  // Also accepts what only clients of FISCO BCOS 2.x need: their SM TLS, and the curve secp256k1. Call it before
+  // feed().
+  void allow_fisco2() { pipe_.allows_fisco2 = true; }
   // Ciphertext from the peer. It is borrowed: the engine has read all of it once handshake() answers false or read() 0.
   void feed(BytesView ciphertext);
   // true: established. Errors: bad_certificate (which, and why), refused (revoked), bad_frame (not TLS, or broken).
@@ -155,6 +160,7 @@ class TlsEngine {
   const Hash& own_certificate() const { return offer_->certificate_hash; }  // of what this side shows
   TlsProtocol protocol() const { return offer_->protocol; }
   std::string suite() const;  // as its standard names it
+  bool uses_fisco2() const;   // Returns true if the session depends on allow_fisco2().
   TlsPeer peer() const;
   Hash export_key(std::string_view label) const;   // RFC 5705 / RFC 8446 §7.5: equal on both sides, unique to the session
 

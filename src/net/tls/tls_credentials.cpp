@@ -43,6 +43,18 @@ Result<TlsCredentials> sort_by_use(std::vector<x509::X509Handle> certificates, c
 
 }  // namespace
 
+Bytes der_of(const x509::Pkey& key) {
+  const OpensslHandle<PKCS8_PRIV_KEY_INFO, PKCS8_PRIV_KEY_INFO_free> info(EVP_PKEY2PKCS8(key.get()));
+  return der_of(info.get(), i2d_PKCS8_PRIV_KEY_INFO);
+}
+
+x509::X509Handle parse_sm_certificate(BytesView der) {
+  const unsigned char* at = der.data();
+  x509::X509Handle certificate(d2i_X509(nullptr, &at, static_cast<long>(der.size())));
+  if (certificate) x509::expect_sm2_identity(certificate.get());
+  return certificate;
+}
+
 bool is_for_signing(X509* certificate) { return has_usage(certificate, KU_DIGITAL_SIGNATURE); }
 
 bool is_for_encryption(X509* certificate) {

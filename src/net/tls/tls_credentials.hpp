@@ -3,6 +3,7 @@
 // This process's certificates and keys, grouped by purpose. Only this module's sources include it.
 #pragma once
 
+#include "base/check.hpp"
 #include "crypto/x509/x509_text.hpp"
 #include "net/tls/tls.hpp"
 
@@ -24,6 +25,16 @@ struct TlsCredentials {
     return (protocol == TlsProtocol::tls ? standard : signing).certificate.get();
   }
 };
+
+template <class T>
+Bytes der_of(const T* object, int (*encode)(const T*, unsigned char**)) {
+  Bytes der(static_cast<std::size_t>(std::max(encode(object, nullptr), 0)));
+  unsigned char* at = der.data();
+  CHECK(!der.empty() && encode(object, &at) > 0);
+  return der;
+}
+Bytes der_of(const x509::Pkey& key);                   // PKCS#8
+x509::X509Handle parse_sm_certificate(BytesView der);  // Returns null if it is invalid.
 
 // These classify SM2 end-entity certificates (GB/T 20518).
 bool is_for_signing(X509* certificate);

@@ -53,13 +53,26 @@ int on_verified(int good, X509_STORE_CTX* check) {
   return 0;
 }
 
+bool is_secp256k1(const EVP_PKEY* key) {
+  std::array<char, 32> curve{};
+  const bool has_curve = key != nullptr && EVP_PKEY_get_group_name(key, curve.data(), curve.size(), nullptr) == 1;
+  ERR_clear_error();
+  return has_curve && std::string_view(curve.data()) == SN_secp256k1;
+}
+
 // The TLS library of the FISCO BCOS 2.x Java SDK offers the group number of X25519 first, but cannot read such a key.
-// It predates TLS 1.3, so clients that do not list their versions get only the NIST curves.
+// It predates TLS 1.3, so clients that do not list their versions get only the NIST curves. Other 2.x clients have only
+// secp256k1, and some have a certificate on that curve. Our preference keeps it from clients that have a choice.
 int on_client_hello(SSL* ssl, int*, void*) {
   const unsigned char* versions = nullptr;
   std::size_t size = 0;
-  if (SSL_client_hello_get0_ext(ssl, TLSEXT_TYPE_supported_versions, &versions, &size) == 0)
-    CHECK(SSL_set1_groups_list(ssl, "P-256:P-384") == 1);
+  const bool lists_versions = SSL_client_hello_get0_ext(ssl, TLSEXT_TYPE_supported_versions, &versions, &size) == 1;
+  std::string groups = lists_versions ? "X25519:P-256:P-384" : "P-256:P-384";
+  if (static_cast<TlsPipe*>(SSL_get_app_data(ssl))->allows_fisco2) {
+    groups += ":secp256k1";
+    SSL_set_options(ssl, SSL_OP_CIPHER_SERVER_PREFERENCE);
+  }
+  CHECK(SSL_ctrl(ssl, SSL_CTRL_SET_GROUPS_LIST, 0, groups.data()) == 1);
   return SSL_CLIENT_HELLO_SUCCESS;
 }
 
@@ -115,6 +128,11 @@ class OpensslSession final : public TlsSession {
   }
   const X509* peer_certificate() const override { return SSL_get0_peer_certificate(ssl_.get()); }
   std::string suite() const override { return SSL_CIPHER_standard_name(SSL_get_current_cipher(ssl_.get())); }
+  bool uses_secp256k1() const override {
+    if (!pipe_.allows_fisco2 || SSL_version(ssl_.get()) == TLS1_3_VERSION) return false;
+    return SSL_get_negotiated_group(ssl_.get()) == NID_secp256k1 ||
+           (peer_certificate() != nullptr && is_secp256k1(X509_get0_pubkey(peer_certificate())));
+  }
   Hash export_key(std::string_view label) const override {
     Hash key;
     CHECK(SSL_export_keying_material(ssl_.get(), key.bytes.data(), Hash::kSize, label.data(), label.size(), nullptr, 0,

@@ -10,7 +10,7 @@ namespace hanse::net {
 namespace {
 
 constexpr std::uint8_t kHandshakeRecord = 22;
-constexpr std::uint16_t kTlcpVersion = 0x0101;
+constexpr std::uint16_t kTlcpVersion = 0x0101, kTls12Version = 0x0303;
 constexpr std::size_t kRecordHeadBytes = 5, kRecordBytesMax = 1u << 14;
 constexpr std::size_t kSessionIdAt = kRecordHeadBytes + 4 + 2 + 32;  // behind message head, version and random
 
@@ -45,11 +45,14 @@ std::optional<TlsProtocol> protocol_of_hello(BytesView received) {
   if (received.size() < end) return std::nullopt;
   const std::size_t first = kSessionIdAt + 1 + received[kSessionIdAt] + 2;
   if (first > end) return TlsProtocol::tls;
+  TlsProtocol protocol = TlsProtocol::tls;
   for (std::size_t at = first; at + 2 <= std::min(end, first + number_at(first - 2)); at += 2) {
     if (received[at] == 0x13) break;
+    if (number_at(at) == kEcdheSm4CbcSm3.number && number_at(kRecordHeadBytes + 4) == kTls12Version)
+      protocol = TlsProtocol::fisco2_sm;
     if (number_at(at) == kSm4GcmSm3 || number_at(at) == kSm4CcmSm3) return TlsProtocol::tls_sm;
   }
-  return TlsProtocol::tls;
+  return protocol;
 }
 
 }  // namespace hanse::net

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// The three protocols that share a port: how a configuration names them, and how the first bytes of a client tell them
+// The protocols that share a port: how a configuration names them, and how the first bytes of a client tell them
 // apart.
 #pragma once
 
@@ -15,13 +15,14 @@
 namespace hanse::net {
 
 enum class TlsProtocol : std::uint8_t {
-  tls,     // RFC 8446 and RFC 5246
-  tlcp,    // GB/T 38636
-  tls_sm,  // RFC 8998
+  tls,        // RFC 8446 and RFC 5246
+  tlcp,       // GB/T 38636
+  tls_sm,     // RFC 8998
+  fisco2_sm,  // The SM TLS of FISCO BCOS 2.x. Only servers speak it, and only where a list allows kEcdheSm4CbcSm3.
 };
 constexpr std::array<std::string_view, 3> kTlsProtocolNames{"tls", "tlcp", "tls-sm"};
 constexpr std::string_view name_of(TlsProtocol protocol) {
-  return kTlsProtocolNames.at(static_cast<std::size_t>(protocol));
+  return protocol == TlsProtocol::fisco2_sm ? "fisco2-sm" : kTlsProtocolNames.at(static_cast<std::size_t>(protocol));
 }
 
 // The suites are listed in the server's order of preference. ECDHE with CBC is last, because FISCO BCOS's clients offer
@@ -31,9 +32,10 @@ struct TlcpSuite {
   std::uint16_t number;
   bool is_ephemeral;  // its key exchange uses the client's certificate for encryption
 };
-inline constexpr std::array<TlcpSuite, 4> kTlcpSuites{
-    TlcpSuite{"ECDHE_SM4_GCM_SM3", 0xe051, true}, TlcpSuite{"ECC_SM4_GCM_SM3", 0xe053, false},
-    TlcpSuite{"ECC_SM4_CBC_SM3", 0xe013, false}, TlcpSuite{"ECDHE_SM4_CBC_SM3", 0xe011, true}};
+inline constexpr TlcpSuite kEcdheSm4CbcSm3{"ECDHE_SM4_CBC_SM3", 0xe011, true};
+inline constexpr std::array<TlcpSuite, 4> kTlcpSuites{TlcpSuite{"ECDHE_SM4_GCM_SM3", 0xe051, true},
+                                                      TlcpSuite{"ECC_SM4_GCM_SM3", 0xe053, false},
+                                                      TlcpSuite{"ECC_SM4_CBC_SM3", 0xe013, false}, kEcdheSm4CbcSm3};
 constexpr std::uint16_t kSm4GcmSm3 = 0x00c6, kSm4CcmSm3 = 0x00c7;  // the suites of RFC 8998
 
 // Parses an item of a protocol list, ignoring case. A TLCP suite's name selects TLCP with that suite.

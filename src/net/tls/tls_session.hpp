@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// The interface between TlsEngine and a TLS library: OpenSSL for TLS (tls_openssl.cpp), and Tongsuo for the two SM2
-// protocols (tls_tongsuo.cpp). Only this module's sources include it.
+// The interface between TlsEngine and a TLS library: OpenSSL for TLS (tls_openssl.cpp), Tongsuo for the two standard
+// SM2 protocols (tls_tongsuo.cpp), and parts of both for that of FISCO BCOS 2.x (fisco2_session.cpp).
+// Only this module's sources include it.
 #pragma once
 
 #include "net/tls/tls_credentials.hpp"
@@ -28,6 +29,7 @@ class TlsSession {
   virtual TlsVerifyResult reverify_peer() = 0;
   virtual const X509* peer_certificate() const = 0;
   virtual std::string suite() const = 0;
+  virtual bool uses_secp256k1() const { return false; }
   virtual Hash export_key(std::string_view label) const = 0;
 };
 
@@ -43,5 +45,6 @@ class TlsMethod {
 Result<std::unique_ptr<TlsMethod>> openssl_method(const TlsCredentials& own, const TlsTrust& trust);
 Result<std::unique_ptr<TlsMethod>> tongsuo_method(const TlsCredentials& own, const TlsTrust& trust,
                                                   TlsProtocol protocol, const std::string& tlcp_suites);
+std::unique_ptr<TlsMethod> fisco2_sm_method(const TlsCredentials& own);  // `own` outlives it.
 
 }  // namespace hanse::net

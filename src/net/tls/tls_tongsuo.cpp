@@ -15,19 +15,6 @@ constexpr const char* kSuitesOfTls = "TLS_SM4_GCM_SM3:TLS_SM4_CCM_SM3";
 
 hanse_sm_bytes span_of(BytesView bytes) { return {bytes.data(), bytes.size()}; }
 
-template <class T>
-Bytes der_of(const T* object, int (*encode)(const T*, unsigned char**)) {
-  Bytes der(static_cast<std::size_t>(std::max(encode(object, nullptr), 0)));
-  unsigned char* at = der.data();
-  CHECK(!der.empty() && encode(object, &at) > 0);
-  return der;
-}
-
-Bytes der_of(const x509::Pkey& key) {
-  const OpensslHandle<PKCS8_PRIV_KEY_INFO, PKCS8_PRIV_KEY_INFO_free> info(EVP_PKEY2PKCS8(key.get()));
-  return der_of(info.get(), i2d_PKCS8_PRIV_KEY_INFO);
-}
-
 class TongsuoSession final : public TlsSession {
  public:
   TongsuoSession(hanse_sm_context* context, TlsRole role, TlsPipe& pipe)
@@ -80,14 +67,13 @@ class TongsuoSession final : public TlsSession {
 
   int on_certificates(std::span<const hanse_sm_bytes> certificates) {
     shown_.clear();
-    for (hanse_sm_bytes der : certificates) {
-      x509::X509Handle one(d2i_X509(nullptr, &der.data, static_cast<long>(der.size)));
+    for (const hanse_sm_bytes der : certificates) {
+      x509::X509Handle one = parse_sm_certificate({der.data, der.size});
       if (!one) {
         pipe_.certificate_problem = {Code::bad_certificate,
                                      "cannot parse the peer's certificate: " + take_openssl_reason()};
         return X509_V_ERR_CERT_REJECTED;
       }
-      x509::expect_sm2_identity(one.get());
       shown_.push_back(std::move(one));
     }
     const TlsVerifyResult verdict = verify_peer(TlsTrust::Time::counts);
