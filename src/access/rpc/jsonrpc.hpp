@@ -34,6 +34,14 @@ class JsonRpc {
   // rights of `client`; null means that no access policy applies.
   void handle(std::string_view body, BodyReply reply, const std::shared_ptr<auth::Client>& client = {}) const;
 
+  // Returns a copy in which `dispatch` serves the requests that `selects`.
+  JsonRpc with(std::function<bool(std::string_view method, const Params&)> selects, Dispatch dispatch) const {
+    return {rules_, [=, own = dispatch_](std::string_view method, Params& params, Reply reply) {
+              (selects(method, params) ? dispatch : own)(method, params, std::move(reply));
+            }};
+  }
+  const Dispatch& dispatch() const { return dispatch_; }
+
  private:
   JsonRpcRules rules_;
   Dispatch dispatch_;

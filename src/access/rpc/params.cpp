@@ -47,6 +47,8 @@ std::size_t Params::size() const { return array_ ? array_->size() - std::min(ski
 
 std::string Params::all_as_json() const { return array_ && array_->size() != 0 ? simdjson::minify(*array_) : ""; }
 
+bool Params::starts_with_number() const { return array_ && array_->at(skipped_).is_number(); }
+
 bool Params::has(std::size_t place) const {
   if (!array_) return false;
   const auto value = array_->at(skipped_ + place);

@@ -79,8 +79,9 @@ class Params {
   const std::shared_ptr<auth::Client>& client() const { return client_; }
   std::size_t size() const;
   std::size_t bytes() const { return bytes_; }
-  std::string all_as_json() const;                // Empty if none were sent.
-  bool in_batch() const { return in_batch_; }     // with other requests, whose answers wait for this one's
+  std::string all_as_json() const;             // Empty if none were sent.
+  bool in_batch() const { return in_batch_; }  // with other requests, whose answers wait for this one's
+  bool starts_with_number() const;
   bool has(std::size_t place) const;              // sent, and not null
 
   std::string text(std::size_t place, std::string_view name);

@@ -96,10 +96,16 @@ SessionHandler native_sessions(const NativeFacade& facade, std::size_t body_byte
 }
 
 // Adds the API of FISCO BCOS 2.x to the handlers of the native port.
-void add_fisco2(const fisco2::Facade& facade, ClientHandler& requests, SessionHandler& sessions) {
-  requests = [own = jsonrpc_handler(facade.http, facade.service->request_bytes_max), others = std::move(requests)](
+void add_fisco2(const fisco2::Facade& facade, const JsonRpc& native, ClientHandler& requests,
+                SessionHandler& sessions) {
+  const std::size_t bytes_max = facade.service->request_bytes_max;
+  const auto is_for_2x = [groups = facade.service->groups](std::string_view method, const Params& params) {
+    return fisco2::is_only_2x(method, params) && fisco2::first_group(*groups->snapshot()) != nullptr;
+  };
+  requests = [own = jsonrpc_handler(facade.http, bytes_max),
+              both = jsonrpc_handler(native.with(is_for_2x, facade.http.dispatch()), bytes_max)](
                  net::HttpRequest request, net::HttpReply reply, const auth::ClientPtr& client) {
-    const ClientHandler& handler = request.target == "/v2" || request.target == "/v2/" ? own : others;
+    const ClientHandler& handler = request.target == "/v2" || request.target == "/v2/" ? own : both;
     handler(std::move(request), std::move(reply), client);
   };
   sessions = [service = facade.service, others = std::move(sessions)](
@@ -287,8 +293,9 @@ Result<std::unique_ptr<Server>> Server::start(RpcConfig config, std::vector<Grou
     std::function<bool()> accepts_frames;
     if (!is_wasm) {
       const fisco2::Timer timer = std::bind_front(&PortGuard::post, parts->guard);
-      add_fisco2(fisco2::facade(config, facade.groups, amop, metrics, timer, log), requests, sessions);
+      add_fisco2(fisco2::facade(config, facade.groups, amop, metrics, timer, log), facade.http, requests, sessions);
       accepts_frames = [directory = facade.groups] { return fisco2::first_group(*directory->snapshot()) != nullptr; };
+      http.allows_fisco2_tls = accepts_frames;
     }
     http.upgrade_check = parts->guard->guard_sessions(auth::Port::native, std::move(sessions), accepts_frames);
     if (!serve(port, is_wasm ? parts->wasm : parts->native,

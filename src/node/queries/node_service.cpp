@@ -320,7 +320,8 @@ void NodeService::handle(port::GetGroupInfo, port::ReplyTo<port::GetGroupInfo> r
                                   .genesis = std::move(*genesis),
                                   .self = host_.config().key.public_key,
                                   .node_name = node_name_,
-                                  .genesis_number = view->genesis_number()});
+                                  .genesis_number = view->genesis_number(),
+                                  .view_timeout_ms = host_.config().limits.view_timeout_ms});
 }
 
 void NodeService::handle(port::GetStatus, port::ReplyTo<port::GetStatus> reply) {

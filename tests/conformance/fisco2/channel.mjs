@@ -26,9 +26,13 @@ export class Channel {
   #pending = new Map();
 
   // Connects with the files of an SDK directory, and shakes hands.
-  static async open(port, directory) {
+  static open(port, directory, options = {}) {
     const [ca, cert, key] = ['ca.crt', 'sdk.crt', 'sdk.key'].map(name => readFileSync(join(directory, name)));
-    const socket = connect({ host: '127.0.0.1', port, ca, cert, key, checkServerIdentity: () => undefined });
+    return Channel.connect(port, { ca, cert, key, ...options });
+  }
+
+  static async connect(port, options) {
+    const socket = connect({ host: '127.0.0.1', port, checkServerIdentity: () => undefined, ...options });
     await once(socket, 'secureConnect');
     const channel = new Channel(socket);
     await channel.#exchange(kHandshake, { minimumSupport: 1, maximumSupport: 3, clientType: 'test' });

@@ -74,11 +74,7 @@ async function checkErrors(chain, connection, read, { counted }) {
   await assert.rejects(read('getBlockByNumber', 99, false), /-40004.*block 99 does not exist/);
   await assert.rejects(read('getTransactionByBlockNumberAndIndex', 2, 1), /the block has 1 transactions/);
   await assert.rejects(read('getSystemConfigByKey', 'colour'), /unknown system configuration key/);
-  for (const method of ['getTransactionByHashWithProof', 'getTransactionReceiptByHashWithProof'])
-    await assert.rejects(read(method, counted.transactionHash), /hanse proof make/);
-  await assert.rejects(read('queryGroupStatus', 1), /hanse group list/);
   await assert.rejects(read('queryPeers', peerOf(chain, 0)), /use getPeers/);
-  await assert.rejects(connection('request', { topic: 'secret', data: 'ping', isPrivate: true }), /error code 104/);
 }
 
 export async function checkJavaReads(chain, connection, receipts, isSm) {

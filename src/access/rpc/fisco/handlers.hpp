@@ -46,6 +46,9 @@ void get_group_info(const Group& group, Params& params, Reply reply);
 void get_group_node_info(const Group& group, Params& params, Reply reply);
 void get_peers(const Groups& groups, Params& params, Reply reply);
 void get_group_peers(const Groups& groups, const Group& group, Reply reply);
+// Lists this node and its peers in `group`, and the connected processes' nodes in the groups that it `includes`.
+void get_connected_nodes(const Groups& groups, const Group& group,
+                         const std::function<bool(const std::string& group_id)>& includes, Reply reply);
 void get_group_list(const Groups& groups, Params& params, Reply reply);
 void get_group_info_list(const Groups& groups, Params& params, Reply reply);
 

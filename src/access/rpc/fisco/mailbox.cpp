@@ -39,18 +39,6 @@ amop::Listener listener_of(const std::weak_ptr<const Listener>& owner) {
           }};
 }
 
-// A subscription has no response, so it is not subject to rate limits: the client would never learn that it failed.
-std::vector<std::string> allowed_topics(const auth::Client& caller, std::vector<std::string> topics) {
-  std::vector<std::string> allowed;
-  for (std::string& topic : topics) {
-    const auth::Action action{.method = kAmopSubscribe.name, .access = kAmopSubscribe.access, .topic = topic};
-    if (!caller.authorise(action)) continue;
-    caller.record_read(action, true);
-    allowed.push_back(std::move(topic));
-  }
-  return allowed;
-}
-
 // Answers with the tars form of a value, or with a status and why not.
 class Answerer {
  public:
@@ -67,9 +55,17 @@ class Answerer {
 
 }  // namespace
 
-Result<void> subscribe_to_allowed(amop::Broker& amop, amop::Broker::Client& client, const auth::ClientPtr& caller,
-                                  std::vector<std::string> topics) {
-  if (caller) topics = allowed_topics(*caller, std::move(topics));
+// A subscription has no response, so it is not subject to rate limits: the client would never learn that it failed.
+bool admit_subscription(const auth::ClientPtr& caller, std::string_view topic) {
+  if (topic.starts_with(kReservedTopicPrefix)) return false;
+  if (!caller) return true;
+  const auth::Action action{.method = kAmopSubscribe.name, .access = kAmopSubscribe.access, .topic = topic};
+  if (!caller->authorise(action)) return false;
+  caller->record_read(action, true);
+  return true;
+}
+
+Result<void> subscribe(amop::Broker& amop, amop::Broker::Client& client, std::vector<std::string> topics) {
   if (!amop.subscribe(client, std::move(topics))) return fail(Code::rate_limited, "this node's message queue is full");
   return {};
 }
@@ -87,7 +83,9 @@ Result<void> Mailbox::check_private(std::string_view topic) const {
 }
 
 Result<void> Mailbox::subscribe(const WireMessage& message) {
-  return subscribe_to_allowed(amop_, *client_, caller_, TRY(parse_topics(message.payload)));
+  std::vector<std::string> topics = TRY(parse_topics(message.payload));
+  std::erase_if(topics, [this](const std::string& topic) { return !admit_subscription(caller_, topic); });
+  return fisco::subscribe(amop_, *client_, std::move(topics));
 }
 
 Result<void> Mailbox::broadcast(const WireMessage& message) {

@@ -36,9 +36,13 @@ inline constexpr Described kAmopPrivate{"amop_private",
                                         kNever,
                                         "0.1"};
 
-// Replaces the client's topics with those of `topics` that `caller` may read. Errors: rate_limited.
-Result<void> subscribe_to_allowed(amop::Broker& amop, amop::Broker::Client& client, const auth::ClientPtr& caller,
-                                  std::vector<std::string> topics);
+// Starts the topics that carry the private topics of FISCO BCOS 2.x (fisco2/private_topics.hpp).
+inline constexpr std::string_view kReservedTopicPrefix = "#!$";
+
+// Returns true, and records it, if `caller` may subscribe to the topic. Nobody may subscribe to a reserved one.
+bool admit_subscription(const auth::ClientPtr& caller, std::string_view topic);
+// Replaces the client's topics. Errors: rate_limited.
+Result<void> subscribe(amop::Broker& amop, amop::Broker::Client& client, std::vector<std::string> topics);
 
 class Mailbox {
  public:

@@ -38,10 +38,15 @@ void get_peers(const Groups& groups, Params&, Reply reply) {
 
 // Nodes that run and are no members yet are among them: the SDK and the console add nobody else to a group.
 void get_group_peers(const Groups& groups, const Group& group, Reply reply) {
+  get_connected_nodes(groups, group, [&](const std::string& id) { return id == group.group_id; }, std::move(reply));
+}
+
+void get_connected_nodes(const Groups& groups, const Group& group,
+                         const std::function<bool(const std::string& group_id)>& includes, Reply reply) {
   std::vector<NodeId> others;
   for (const gateway::Neighbour& process : groups.neighbours ? groups.neighbours() : std::vector<gateway::Neighbour>())
     for (const auto& [group_id, node] : process.nodes)
-      if (group_id == group.group_id) others.push_back(node);
+      if (includes(group_id)) others.push_back(node);
   group.node->send(
       port::GetGroupInfo{},
       then(std::move(reply), node_error,

@@ -43,6 +43,7 @@ void GroupDirectory::add(GroupEndpoint endpoint) {
   lock.unlock();
   for (const Follower& one : followers)
     if (!one.listener.expired() && is_visible(one.client, endpoint.group_id)) news->join_later(one.listener);
+  close_dependants(endpoint.group_id);
 }
 
 void GroupDirectory::remove(std::string_view group_id) {
@@ -54,7 +55,22 @@ void GroupDirectory::remove(std::string_view group_id) {
   if (const Group* gone = before->find(group_id)) {
     gone->events->stop();
     gone->news->stop();
+    close_dependants(group_id);
   }
+}
+
+void GroupDirectory::close_on_change(std::string group_id, std::weak_ptr<const Listener> listener) {
+  const std::lock_guard lock(mutex_);
+  std::erase_if(dependants_, [](const auto& one) { return one.second.expired(); });
+  dependants_.emplace_back(std::move(group_id), std::move(listener));
+}
+
+void GroupDirectory::close_dependants(std::string_view group_id) {
+  std::unique_lock lock(mutex_);
+  const auto dependants = dependants_;
+  lock.unlock();
+  for (const auto& [id, weak] : dependants)
+    if (const auto listener = weak.lock(); listener && id == group_id) listener->close();
 }
 
 GroupDirectory::Snapshot GroupDirectory::snapshot() const {

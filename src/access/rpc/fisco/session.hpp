@@ -44,8 +44,12 @@ class GroupDirectory {
   Snapshot snapshot() const;
   // Returns the current groups and subscribes the listener to those later ones that `client` may see.
   Snapshot follow(std::weak_ptr<const Listener> listener, auth::ClientPtr client);
+  // Closes the listener when the group is next added or removed. Call it before snapshot(), to miss no change.
+  void close_on_change(std::string group_id, std::weak_ptr<const Listener> listener);
 
  private:
+  void close_dependants(std::string_view group_id);
+
   struct Follower {
     std::weak_ptr<const Listener> listener;
     auth::ClientPtr client;
@@ -56,6 +60,7 @@ class GroupDirectory {
   mutable std::mutex mutex_;
   Snapshot groups_;
   std::vector<Follower> followers_;
+  std::vector<std::pair<std::string, std::weak_ptr<const Listener>>> dependants_;
 };
 
 // Checks a subscription against the access policy, and starts it. `text` is the request, for the audit log.

@@ -4,7 +4,7 @@
 
 #include <simdjson.h>
 
-#include "base/parse_int.hpp"
+#include "access/rpc/fisco2/shapes.hpp"
 #include "codec/json_document.hpp"
 #include "codec/json_writer.hpp"
 
@@ -24,9 +24,9 @@ std::string member_text(const element& object, std::string_view key) {
 
 std::optional<BlockNumber> block_member(const element& object, std::string_view key, BlockNumber latest) {
   const std::string text = member_text(object, key);
-  const auto number = text.empty() || text == "latest" ? 0 : parse_int<BlockNumber>(text);
-  if (!number || *number < 0) return std::nullopt;
-  return *number == 0 ? latest : *number;
+  if (text.empty() || text == "latest") return latest;
+  const auto number = parse_number(text);
+  return number && *number >= 0 ? number : std::nullopt;
 }
 
 std::string events_json(const std::string& id, const fisco::BlockLogs& block, std::span<const std::size_t> matches) {

@@ -22,6 +22,8 @@ enum class FrameType : std::uint16_t {
   amop_response = 0x31,
   topics = 0x32,
   amop_broadcast = 0x35,
+  verify_subscriber = 0x37,
+  subscriber_verified = 0x38,
   receipt = 0x1000,
   block_number = 0x1001,
   events = 0x1002,

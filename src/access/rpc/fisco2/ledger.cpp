@@ -7,9 +7,9 @@
 #include "access/rpc/continuation.hpp"
 #include "access/rpc/fisco/group_news.hpp"
 #include "access/rpc/fisco2/handlers.hpp"
+#include "access/rpc/fisco2/merkle.hpp"
 #include "access/rpc/fisco2/shapes.hpp"
 #include "base/encoding/base64.hpp"
-#include "base/parse_int.hpp"
 
 namespace hanse::rpc::fisco2 {
 namespace {
@@ -32,13 +32,26 @@ void with_block(const Group& group, port::GetBlock request, const Params& params
   group.node->send(request, then(std::move(reply), as_error, std::move(next)));
 }
 
+// Returns a function that replaces the roots of a header with those that proofs lead to. A confined reader, who sees
+// only a part of the block, keeps its redacted header.
+auto root_replacer(const Group& group) {
+  return [suite = group.suite, is_confined = group.as_web3.confinement != nullptr](
+             BlockView& block, const std::vector<Receipt>* receipts) {
+    if (is_confined) return;
+    block.header.transactions_root = MerkleTree(suite, block.transaction_hashes).root();
+    block.header.receipts_root = receipts != nullptr ? MerkleTree::of_receipts(suite, *receipts).root() : Hash();
+  };
+}
+
 void reply_with_block(const Group& group, port::BlockRef block, BlockShape shape, const Params& params, Reply reply) {
-  const auto add_bloom = [node = group.node, shape](BlockView& view, Reply reply) {
+  const auto add_bloom = [node = group.node, shape, replace_roots = root_replacer(group)](BlockView& view,
+                                                                                          Reply reply) {
     const port::GetBlockReceipts request{view.hash};
-    node->send(request, [view = std::move(view), shape, reply = std::move(reply)](const auto& receipts) mutable {
+    node->send(request, [=, view = std::move(view), reply = std::move(reply)](const auto& receipts) mutable {
       Bloom bloom;
       if (receipts) bloom = bloom_of(*receipts);
       else bloom.bytes.fill(0xff);  // Without the receipts, no log can be ruled out.
+      replace_roots(view, receipts ? &*receipts : nullptr);
       reply(block_json(view, bloom, shape));
     });
   };
@@ -51,30 +64,83 @@ void submit(const Group& group, Params& params, Reply reply, auto next) {
   else reply(params.refusal());
 }
 
-std::string receipt_json(const TransactionView& view, const Receipt& receipt) {
+// Replies for a committed transaction.
+using Responder = std::function<void(const TransactionView&, const Receipt&, Reply)>;
+
+void reply_with_receipt(const TransactionView& view, const Receipt& receipt, Reply reply) {
   JsonWriter json;
   write_receipt(json, view.transaction, receipt, view.block_hash);
-  return json.take();
+  reply(json.take());
 }
 
-std::string transaction_json(const TransactionView& view, const Receipt& receipt) {
+void reply_with_transaction(const TransactionView& view, const Receipt& receipt, Reply reply) {
   JsonWriter json;
   write_transaction(json, view.transaction, {{view.block_hash, receipt.block_number, receipt.transaction_index}});
-  return json.take();
+  reply(json.take());
+}
+
+enum class Proven : std::uint8_t { transaction, receipt, both };
+
+Outcome proof_json(Suite suite, Proven proven, const TransactionView& view, const std::vector<Hash>& transactions,
+                   const std::vector<Receipt>& receipts) {
+  const auto index =
+      static_cast<std::size_t>(std::ranges::find(transactions, view.transaction.hash) - transactions.begin());
+  if (index == transactions.size() || receipts.size() != transactions.size())
+    return refuse(kInternalError, "the receipts do not match the block");
+  const Receipt& receipt = receipts[index];
+  JsonWriter json;
+  json.begin_object();
+  if (proven == Proven::transaction)
+    write_transaction(json.key("transaction"), view.transaction, {{view.block_hash, receipt.block_number, index}});
+  else if (proven == Proven::receipt)
+    write_receipt(json.key("transactionReceipt"), view.transaction, receipt, view.block_hash);
+  else write_receipt_members(json, view.transaction, receipt, view.block_hash);
+  if (proven != Proven::receipt) MerkleTree(suite, transactions).write_proof(json.key("txProof"), index);
+  if (proven != Proven::transaction)
+    MerkleTree::of_receipts(suite, receipts).write_proof(json.key("receiptProof"), index);
+  return json.end_object().take();
+}
+
+// After a submission, an error must not look like a rejection.
+Responder prover(const Group& group, Proven proven) {
+  const auto as_error = proven == Proven::both ? wait_error : node_error;
+  return [=, node = group.node, suite = group.suite](const TransactionView& view, const Receipt&, Reply reply) {
+    const auto get_receipts = [=](BlockView& block, Reply reply) {
+      auto write = std::bind_front(proof_json, suite, proven, view, std::move(block.transaction_hashes));
+      node->send(port::GetBlockReceipts{view.block_hash}, answer_with(std::move(reply), as_error, std::move(write)));
+    };
+    node->send(port::GetBlock{view.block_hash}, then(std::move(reply), as_error, get_receipts));
+  };
 }
 
 // Replies with null for a transaction that is unknown or pending.
-void with_committed(const Group& group, Params& params, Reply reply,
-                    std::string (*write)(const TransactionView&, const Receipt&)) {
+void with_committed(const Group& group, Params& params, Reply reply, Responder respond) {
   const port::GetTransaction request{params.hash(1, "hash")};
   if (!params.ok()) {
     reply(params.refusal());
     return;
   }
-  group.node->send(request, [write, reply = std::move(reply)](const Result<TransactionView>& view) mutable {
-    if (!view && view.error().code != Code::not_found) reply(std::unexpected(node_error(view.error())));
-    else reply(view && view->receipt ? write(*view, *view->receipt) : "null");
-  });
+  group.node->send(
+      request, [respond = std::move(respond), reply = std::move(reply)](const Result<TransactionView>& view) mutable {
+        if (!view && view.error().code != Code::not_found) reply(std::unexpected(node_error(view.error())));
+        else if (view && view->receipt) respond(*view, *view->receipt, std::move(reply));
+        else reply("null");
+      });
+}
+
+void submit_and_wait(const Group& group, Params& params, Reply reply, const Responder& respond) {
+  const auto on_commit = [news = group.news, respond](const TransactionView& view, Reply reply) {
+    if (!view.receipt) {
+      reply(std::unexpected(wait_error({Code::internal, "the node returned no receipt"})));
+      return;
+    }
+    news->tell_up_to(view.receipt->block_number);
+    respond(view, *view.receipt, std::move(reply));
+  };
+  submit(group, params, std::move(reply),
+         [node = group.node, timeout_ms = group.receipt_timeout_ms, on_commit](const Hash& hash, Reply reply) {
+           node->send(port::WaitReceipt{hash, timeout_ms}, then(std::move(reply), wait_error, on_commit));
+         });
 }
 
 // A zlib stream in Base64, as a JSON string.
@@ -107,9 +173,7 @@ Outcome receipts_json(const BlockView& block, const std::vector<Receipt>& receip
 }  // namespace
 
 std::int64_t number_param(Params& params, std::size_t place, std::string_view name) {
-  const std::string text = params.json(place, name);
-  const auto number =
-      text.starts_with("0x") ? parse_int<std::int64_t>(text.substr(2), 16) : parse_int<std::int64_t>(text);
+  const auto number = parse_number(params.json(place, name));
   if (!number) params.refuse(fmt::format("invalid params: {}: expected a decimal or hex number", name));
   return number.value_or(0);
 }
@@ -119,15 +183,11 @@ void send_transaction(const Group& group, Params& params, Reply reply) {
 }
 
 void send_and_wait(const Group& group, Params& params, Reply reply) {
-  const auto write = [news = group.news](const TransactionView& view) -> Outcome {
-    if (!view.receipt) return std::unexpected(wait_error({Code::internal, "the node returned no receipt"}));
-    news->tell_up_to(view.receipt->block_number);
-    return receipt_json(view, *view.receipt);
-  };
-  submit(group, params, std::move(reply),
-         [node = group.node, timeout_ms = group.receipt_timeout_ms, write](const Hash& hash, Reply reply) {
-           node->send(port::WaitReceipt{hash, timeout_ms}, answer_with(std::move(reply), wait_error, write));
-         });
+  submit_and_wait(group, params, std::move(reply), reply_with_receipt);
+}
+
+void send_and_prove(const Group& group, Params& params, Reply reply) {
+  submit_and_wait(group, params, std::move(reply), prover(group, Proven::both));
 }
 
 void call(const Group& group, Params& params, Reply reply) {
@@ -154,11 +214,19 @@ void get_code(const Group& group, Params& params, Reply reply) {
 }
 
 void get_transaction(const Group& group, Params& params, Reply reply) {
-  with_committed(group, params, std::move(reply), transaction_json);
+  with_committed(group, params, std::move(reply), reply_with_transaction);
 }
 
 void get_receipt(const Group& group, Params& params, Reply reply) {
-  with_committed(group, params, std::move(reply), receipt_json);
+  with_committed(group, params, std::move(reply), reply_with_receipt);
+}
+
+void get_transaction_proof(const Group& group, Params& params, Reply reply) {
+  with_committed(group, params, std::move(reply), prover(group, Proven::transaction));
+}
+
+void get_receipt_proof(const Group& group, Params& params, Reply reply) {
+  with_committed(group, params, std::move(reply), prover(group, Proven::receipt));
 }
 
 void get_pending_transactions(const Group& group, Params&, Reply reply) {
@@ -208,9 +276,11 @@ void get_receipts(const Group& group, port::BlockRef block, Params& params, Repl
   const std::int64_t first = number_param(params, 2, "from");
   const std::int64_t count = number_param(params, 3, "count");
   const bool compresses = params.boolean_or(4, "compressed", false);
+  const auto replace_roots = root_replacer(group);
   with_block(group, {block, true}, params, std::move(reply), [=, node = group.node](BlockView& view, Reply reply) {
     const port::GetBlockReceipts request{view.hash};
-    auto write = [=, view = std::move(view)](const std::vector<Receipt>& receipts) {
+    auto write = [=, view = std::move(view)](const std::vector<Receipt>& receipts) mutable {
+      replace_roots(view, &receipts);
       const Outcome json = receipts_json(view, receipts, first, count);
       return json && compresses ? compressed(*json) : json;
     };

@@ -51,14 +51,12 @@ void by_number(const Group& group, Params& params, Reply reply) {
   Handle(group, block, params, std::move(reply));
 }
 
-void get_group_peers(const Groups& groups, Params& params, Reply reply) {
-  const Group* group = checked(groups.find(std::to_string(params.integer(0, "group"))), params, reply);
-  if (group != nullptr) fisco::get_group_peers(groups, *group, std::move(reply));
-}
-
+// Clients look for a node here before they add it to any group.
 void get_node_ids(const Groups& groups, Params& params, Reply reply) {
   const Group* group = checked(first_group(groups), params, reply);
-  if (group != nullptr) fisco::get_group_peers(groups, *group, std::move(reply));
+  if (group == nullptr) return;
+  const auto is_numbered = [](const std::string& id) { return fisco2_number_of(id).has_value(); };
+  fisco::get_connected_nodes(groups, *group, is_numbered, std::move(reply));
 }
 
 using enum Type;
@@ -72,12 +70,15 @@ constexpr Param kCompressed{"compressed", boolean, false};
 constexpr Method<Groups> kMethods[] = {
     // clang-format off: a table
     {kSendMethod, kOwnSend, {{kGroup, {"transaction", data}}}, hash, of_group<send_transaction>, "Submits a transaction; a Channel client also receives its receipt", kRefuses},
+    {kSendAndProveMethod, kSendAndProve, {{kGroup, {"transaction", data}}}, hash, of_group<send_transaction>, "Submits a transaction; a Channel client also receives its receipt with both Merkle proofs", kRefuses},
     {"call", kOwnRead, {{kGroup, {"call", Type::call}}}, any, of_group<fisco2::call>, "Executes a call without changing state", kNever, true},
     {"getCode", kOwnRead, {{kGroup, {"address", address}}}, data, of_group<get_code>, "Returns the code at an address"},
     {"getTransactionByHash", kOwnRead, {{kGroup, kHash}}, transaction, of_group<get_transaction>, "Returns a committed transaction, or null", kNever, true},
     {"getTransactionByBlockHashAndIndex", kOwnRead, {{kGroup, kHash, kIndex}}, transaction, of_group<by_hash<get_transaction_at>>, "Returns a transaction of a block", kNever, true},
     {"getTransactionByBlockNumberAndIndex", kOwnRead, {{kGroup, kNumber, kIndex}}, transaction, of_group<by_number<get_transaction_at>>, "Returns a transaction of a block", kNever, true},
     {"getTransactionReceipt", kOwnRead, {{kGroup, kHash}}, receipt, of_group<get_receipt>, "Returns the receipt of a committed transaction, or null", kNever, true},
+    {"getTransactionByHashWithProof", kRead, {{kGroup, kHash}}, any, of_group<get_transaction_proof>, "Returns a committed transaction with its Merkle proof, or null", kNever, true},
+    {"getTransactionReceiptByHashWithProof", kRead, {{kGroup, kHash}}, any, of_group<get_receipt_proof>, "Returns a receipt with its Merkle proof, or null", kNever, true},
     {"getBatchReceiptsByBlockHashAndRange", kOwnRead, {{kGroup, kHash, kFrom, kCount, kCompressed}}, any, of_group<by_hash<get_receipts>>, "Returns receipts of a block; a count of -1 means all", kNever, true},
     {"getBatchReceiptsByBlockNumberAndRange", kOwnRead, {{kGroup, kNumber, kFrom, kCount, kCompressed}}, any, of_group<by_number<get_receipts>>, "Returns receipts of a block; a count of -1 means all", kNever, true},
     {"getPendingTransactions", kPool, {{kGroup}}, any, of_group<get_pending_transactions>, "Lists the transactions in the pool", kTooMuch, true},
@@ -100,34 +101,37 @@ constexpr Method<Groups> kMethods[] = {
     {"getSyncStatus", kNodeStatus, {{kGroup}}, any, of_group<get_sync_status>, "Returns this node's sync progress"},
     {"getPendingTxSize", kNodeStatus, {{kGroup}}, quantity, of_group<get_pending_count>, "Returns the number of transactions in the pool"},
     {"getTotalTransactionCount", kNodeStatus, {{kGroup}}, any, of_group<get_transaction_count>, "Returns the numbers of committed and failed transactions"},
-    {"getGroupPeers", kNodeStatus, {{kGroup}}, any, get_group_peers, "Lists the IDs of this node and its peers in a group"},
-    {"getNodeIDList", kNodeStatus, {}, any, get_node_ids, "Returns `getGroupPeers` for the lowest-numbered group"},
+    {"getGroupPeers", kNodeStatus, {{kGroup}}, any, of_group<get_members>, "Lists a group's members, whether they are connected or not"},
+    {"queryGroupStatus", kStatus, {{kGroup}}, any, of_group<get_group_status>, "Returns `RUNNING` for a group that this node serves"},
+    {"getNodeIDList", kNodeStatus, {}, any, get_node_ids, "Lists this node and the connected nodes of all numbered groups"},
     {"getPeers", kNodeStatus, {}, any, get_peers, "Lists the connected nodes and their addresses"},
     {"getNodeInfo", kNodeStatus, {}, any, of_node<get_node_info>, "Returns this node's ID and name"},
     // clang-format on
 };
 
 constexpr std::pair<std::string_view, std::string_view> kOmissions[] = {
-    {"sendRawTransactionAndGetProof", "sendRawTransaction, then `hanse proof make`"},
-    {"getTransactionByHashWithProof", "`hanse proof make`"},
-    {"getTransactionReceiptByHashWithProof", "`hanse proof make`"},
-    {"generateGroup", "`hanse group new`"},
-    {"startGroup", "`hanse group start`"},
-    {"stopGroup", "`hanse group stop`"},
-    {"removeGroup", "`hanse group remove`"},
-    {"recoverGroup", "`hanse group recover`"},
-    {"queryGroupStatus", "`hanse group list`"},
-    {"addPeers", "`hanse node add`"},
-    {"erasePeers", "`hanse node remove`"},
-    {"queryPeers", "getPeers"},
+    {"generateGroup", "`hanse group new`"},    {"startGroup", "`hanse group start`"},
+    {"stopGroup", "`hanse group stop`"},       {"removeGroup", "`hanse group remove`"},
+    {"recoverGroup", "`hanse group recover`"}, {"addPeers", "`hanse node add`"},
+    {"erasePeers", "`hanse node remove`"},     {"queryPeers", "getPeers"},
 };
 
 }  // namespace
 
 std::vector<Method<Groups>> methods(bool waits) {
   std::vector<Method<Groups>> all(std::begin(kMethods), std::end(kMethods));
-  if (waits) std::ranges::find(all, kSendMethod, &Method<Groups>::name)->handle = of_group<send_and_wait>;
+  if (!waits) return all;
+  std::ranges::find(all, kSendMethod, &Method<Groups>::name)->handle = of_group<send_and_wait>;
+  std::ranges::find(all, kSendAndProveMethod, &Method<Groups>::name)->handle = of_group<send_and_prove>;
   return all;
+}
+
+bool is_only_2x(std::string_view method, const Params& params) {
+  const auto has_method = [&](const auto& table) {
+    return std::ranges::contains(table, method, &Method<Groups>::name);
+  };
+  if (!has_method(kMethods)) return omission_of(method).has_value();
+  return params.starts_with_number() || !has_method(fisco::methods());
 }
 
 std::optional<RpcError> omission_of(std::string_view method) {

@@ -1,11 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// One connection of the Channel protocol, version 3. It shares the groups, feeds and access checks of the 3.x API.
-// receive() is called for one frame at a time; replies and pushes may leave from any thread.
+// One connection of the Channel protocol, versions 1 to 3. It shares the groups, feeds and access checks of the 3.x
+// API. receive() is called for one frame at a time; replies and pushes may leave from any thread.
 #pragma once
 
 #include <atomic>
 #include <map>
+#include <set>
 
 #include "access/rpc/fisco/session.hpp"
 #include "access/rpc/fisco2/go_receipts.hpp"
@@ -46,6 +47,7 @@ class Session {
   Result<void> shake_hands(const Frame& frame, MessageReply reply);
   void call(const Frame& frame, MessageReply reply);
   Result<void> set_topics(std::string_view json);
+  void depend_on(const std::string& group_id);
   Result<void> change_subscription(const Frame& frame, MessageReply reply);
   MessageReply delayed(MessageReply reply) const;
   MessageReply repeated(MessageReply reply) const;
@@ -56,10 +58,13 @@ class Session {
   std::map<std::string, std::shared_ptr<const Listener>> block_listeners_;  // By group.
   const auth::ClientPtr client_;
   const std::string peer_;
-  Topics topics_;
+  std::set<std::string> used_groups_;     // The session ends when one of them stops or starts.
+  const std::shared_ptr<Topics> topics_;  // Its timer and the broker hold it weakly.
+  // 1 until the response to a handshake has left. Second owners: that response, and the block listeners.
+  const std::shared_ptr<std::atomic<std::int64_t>> version_ = std::make_shared<std::atomic<std::int64_t>>(1);
   GoReceipts go_receipts_;
   bool has_shaken_hands_ = false, is_java_ = false, is_go_ = false;
-  bool has_failed_ = false, has_warned_ = false;  // Each logs once, so that no client can flood the log.
+  bool has_failed_ = false;
   // The size of the repeated receipts that have not left yet. Second owners: those receipts.
   const std::shared_ptr<std::atomic<std::size_t>> repeated_bytes_ = std::make_shared<std::atomic<std::size_t>>();
 };

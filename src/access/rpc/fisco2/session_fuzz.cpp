@@ -13,9 +13,12 @@ struct FuzzedNode : Asked {
     GroupEndpoint endpoint = group();
     endpoint.group_id = "1";
     const auto groups = native_facade(config, {endpoint}, amop, metrics).groups;
-    service = facade(config, groups, amop, metrics, [](auto task, auto) { task(); }).service;
+    service = facade(config, groups, amop, metrics, [this](auto task, auto delay) {
+                if (delay < std::chrono::seconds(1) || ++waits % 4 != 0) task();  // Periodic tasks must end.
+              }).service;
   }
   std::shared_ptr<const Service> service;
+  mutable std::size_t waits = 0;
 };
 
 void check_frame(const std::string& bytes) {

@@ -182,23 +182,74 @@ TEST_F(Channel, HidesTheGroupsOfOtherRoles) {
 
 TEST_F(Channel, PushesBlockNumbersAndEvents) {
   ChannelClient client(start());
+  client.shake_hands("python-sdk");
   client.send(FrameType::topics, R"(["_block_notify_1"])");
   EXPECT_EQ(client.next().body, encode(TopicBody{"_block_notify_1", R"({"groupID":1,"blockNumber":1})"}));
   client.send(FrameType::event_subscribe,
-              encode(TopicBody{"", R"({"filterID":"f","groupID":"1","fromBlock":"1","toBlock":"1"})"}));
+              encode(TopicBody{"", R"({"filterID":"f","groupID":"1","fromBlock":"0","toBlock":"0x1"})"}));
   EXPECT_EQ(Json::parse(client.next().body.substr(1))["result"], 0);
   EXPECT_EQ(client.next_json(FrameType::events)["logs"][0]["blockHash"], to_hex0x(asked_.node.block().hash));
   EXPECT_EQ(client.next_json(FrameType::events)["result"], 1);
 }
 
-TEST_F(Channel, CarriesMessagesOfPublicTopicsOnly) {
+TEST_F(Channel, SpeaksVersionOneWithoutAHandshake) {
+  ChannelClient client(start());
+  client.send(FrameType::heartbeat, "0");
+  EXPECT_EQ(client.next().body, "1");
+  client.send(FrameType::topics, R"(["_block_notify_1"])");
+  EXPECT_EQ(client.next().body, encode(TopicBody{"_block_notify_1", "1,1"}));
+  client.send(FrameType::handshake, R"({"minimumSupport":1,"maximumSupport":2})");
+  EXPECT_EQ(client.next_json(FrameType::handshake)["protocol"], 2);
+}
+
+TEST_F(Channel, EndsWhenAGroupThatItFollowsStopsOrStarts) {
+  const std::uint16_t port = start();
+  GroupEndpoint second = asked_.group();
+  second.group_id = "2";
+  ChannelClient bystander(port);
+  for (const bool starts : {true, false}) {
+    ChannelClient follower(port);
+    follower.send(FrameType::topics, R"(["_block_notify_2"])");
+    follower.send(FrameType::heartbeat, "0");
+    while (follower.next().type != FrameType::heartbeat) {
+    }
+    if (starts) server_->add_group(second);
+    else server_->remove_group("2");
+    const auto read_to_end = [&] {
+      while (follower.next().type == FrameType::block_number) {
+      }
+    };
+    EXPECT_THROW(read_to_end(), std::runtime_error);
+    EXPECT_EQ(bystander.ask("getBlockNumber", {1})["result"], "0x1");
+  }
+}
+
+TEST_F(Channel, ProofsLeadToTheRootsOfTheBlock) {
+  ChannelClient client(start());
+  client.shake_hands("python-sdk");
+  const Json block = client.ask("getBlockByNumber", {1, "1", false})["result"];
+  const auto hash = block["transactions"][1].get<std::string>();
+  Bytes node = from_hex("0x01" + hash.substr(2)).value();
+  const Json proven = client.ask("getTransactionByHashWithProof", {1, hash})["result"];
+  for (const Json& level : proven["txProof"]) {
+    std::string children;
+    for (const Json& left : level["left"]) children += left.get<std::string>();
+    children += to_hex(node);
+    for (const Json& right : level["right"]) children += right.get<std::string>();
+    node = to_bytes(hash_of(Suite::standard, from_hex(children).value()));
+  }
+  EXPECT_EQ(to_hex0x(node), block["transactionsRoot"].get<std::string>());
+  EXPECT_EQ(client.ask("getTransactionReceiptByHashWithProof", {1, hash})["result"]["receiptProof"].size(), 2U);
+}
+
+TEST_F(Channel, CarriesMessagesOfPublicTopics) {
   const std::uint16_t port = start();
   ChannelClient subscriber(port);
   ChannelClient publisher(port);
   subscriber.send(FrameType::topics, R"(["news","#!$TopicNeedVerify_plans"])");
   subscriber.shake_hands("python-sdk");
   publisher.send(FrameType::amop_request, encode(TopicBody{"#!$TopicNeedVerify_plans", "secret"}));
-  EXPECT_EQ(publisher.next().result, 104);
+  EXPECT_EQ(publisher.next().result, 100);
   publisher.send(FrameType::amop_request, encode(TopicBody{"other", "ping"}));
   EXPECT_EQ(publisher.next().result, 100);
   publisher.send(FrameType::amop_request, encode(TopicBody{"news", "ping"}));

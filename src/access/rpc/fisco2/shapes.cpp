@@ -3,6 +3,7 @@
 #include "access/rpc/fisco2/shapes.hpp"
 
 #include "access/rpc/confined/visibility.hpp"
+#include "base/parse_int.hpp"
 #include "protocol/status.hpp"
 #include "protocol/transactions/fisco2_transaction.hpp"
 
@@ -121,6 +122,10 @@ RpcError wait_error(const Error& error) {
   return {kOutcomeUnknown, "the outcome is unknown; request the receipt before sending again: " + error.text, {}};
 }
 
+std::optional<std::int64_t> parse_number(std::string_view text) {
+  return text.starts_with("0x") ? parse_int<std::int64_t>(text.substr(2), 16) : parse_int<std::int64_t>(text);
+}
+
 std::uint64_t status_of(std::int32_t receipt_status) {
   for (const auto& [ours, theirs] : kStatuses)
     if (number_of(ours) == receipt_status) return static_cast<std::uint64_t>(theirs);
@@ -140,11 +145,16 @@ void write_transaction(JsonWriter& json, const Transaction& tx, const std::optio
   json.end_object();
 }
 
-void write_receipt(JsonWriter& json, const Transaction& tx, const Receipt& receipt, const Hash& block_hash) {
-  json.begin_object().key("transactionHash").hex(tx.hash);
+void write_receipt_members(JsonWriter& json, const Transaction& tx, const Receipt& receipt, const Hash& block_hash) {
+  json.key("transactionHash").hex(tx.hash);
   write_position(json, {block_hash, receipt.block_number, receipt.transaction_index});
   json.key("from").hex(tx.sender).key("to").hex(tx.to.value_or(Address())).key("input").hex(tx.input);
   write_outcome(json, receipt, status_of(receipt.status));
+  if (receipt.status == 0 && !receipt.message.empty()) json.key("message").text(receipt.message);
+}
+
+void write_receipt(JsonWriter& json, const Transaction& tx, const Receipt& receipt, const Hash& block_hash) {
+  write_receipt_members(json.begin_object(), tx, receipt, block_hash);
   json.end_object();
 }
 
@@ -168,7 +178,8 @@ std::string block_json(const port::BlockView& block, const Bloom& bloom, BlockSh
   json.key("gasLimit").text("0x0").key("gasUsed").quantity(header.gas_used).key("extraData").raw("[]");
   json.key("timestamp").quantity(static_cast<std::uint64_t>(header.timestamp_ms));
   json.key("sealer").quantity(static_cast<std::uint64_t>(header.sealer)).key("sealerList").begin_array();
-  for (const NodeId& node : header.sealer_list) json.bare_hex(node);
+  for (const NodeId& node : header.sealer_list)
+    if (header.number > 0) json.bare_hex(node);
   json.end_array();
   if (shape.is_full) write_block_signatures(json, block.header_signatures);
   if (shape.is_header) return json.end_object().take();

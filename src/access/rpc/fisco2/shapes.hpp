@@ -28,6 +28,7 @@ RpcError submit_error(const Error& error);
 // The same for an accepted transaction, which other nodes may still commit.
 RpcError wait_error(const Error& error);
 
+std::optional<std::int64_t> parse_number(std::string_view text);  // Decimal, or hex with 0x.
 std::uint64_t status_of(std::int32_t receipt_status);
 
 struct Position {
@@ -39,6 +40,7 @@ struct Position {
 // A pending transaction has no position.
 void write_transaction(JsonWriter& json, const Transaction& tx, const std::optional<Position>& position);
 void write_receipt(JsonWriter& json, const Transaction& tx, const Receipt& receipt, const Hash& block_hash);
+void write_receipt_members(JsonWriter& json, const Transaction& tx, const Receipt& receipt, const Hash& block_hash);
 // The Channel protocol reports every failure to send as a receipt without a block.
 std::string failure_receipt(const Hash& transaction, const RpcError& error);
 

@@ -5,6 +5,7 @@
 #include "access/rpc/continuation.hpp"
 #include "access/rpc/fisco2/handlers.hpp"
 #include "access/rpc/fisco2/shapes.hpp"
+#include "base/utc_time.hpp"
 #include "protocol/consensus_kind.hpp"
 #include "protocol/fisco2_id.hpp"
 #include "protocol/settings.hpp"
@@ -50,7 +51,22 @@ std::string sync_json(const Info& info, const Hash& genesis, const Status& statu
   return json.end_array().end_object().take();
 }
 
-// The second item lists the views that the node knows of, which here is only its own.
+// On an idle 2.x chain, each sealer's view rises every second or so, and monitors call a sealer dead if its view stands
+// still. Hanse's view changes only after a failure. So this lists the sealers that can vote, each with a count of
+// seconds, which monitors store in 31 bits.
+void write_live_sealers(JsonWriter& json, const Info& info, const Status& status) {
+  constexpr std::int64_t kStartS = 1'700'000'000;
+  const std::int64_t seconds = wall_clock_ms() / 1000 - kStartS;
+  json.begin_array();
+  for (const Sealer& sealer : sealers_and_candidates(info.config)) {
+    const bool is_running =
+        sealer.node == info.self ? !status.halted : std::ranges::contains(status.peers, sealer.node, &PeerHead::node);
+    if (is_running && !std::ranges::contains(status.non_voting, sealer.node))
+      json.begin_object().key("nodeId").bare_hex(sealer.node).key("view").number(seconds).end_object();
+  }
+  json.end_array();
+}
+
 std::string consensus_json(const Info& info, const Status& status) {
   const std::vector<Sealer>& sealers = info.config.sealers;
   JsonWriter json;
@@ -63,8 +79,8 @@ std::string consensus_json(const Info& info, const Status& status) {
   json.key("connectedNodes").number(status.peers.size()).key("consensusedBlockNumber").number(status.number + 1);
   json.key("highestblockNumber").number(status.number).key("highestblockHash").hex(status.block_hash);
   for (std::size_t i = 0; i < sealers.size(); ++i) json.key(fmt::format("sealer.{}", i)).bare_hex(sealers[i].node);
-  json.end_object().begin_array().begin_object().key("nodeId").bare_hex(info.self);
-  return json.key("view").number(std::uint64_t{status.view}).end_object().end_array().end_array().take();
+  write_live_sealers(json.end_object(), info, status);
+  return json.end_array().take();
 }
 
 }  // namespace
@@ -96,6 +112,8 @@ void get_system_config(const Group& group, Params& params, Reply reply) {
     return;
   }
   from_info(group, std::move(reply), [key](const Info& info) -> Outcome {
+    if (key == "consensus_timeout" && info.view_timeout_ms > 0)  // In whole seconds.
+      return JsonWriter().text(std::to_string((info.view_timeout_ms + 999) / 1000)).take();
     // The names of the rPBFT settings have a prefix here.
     const auto setting = setting_of(info.config, key.starts_with("rpbft_epoch_") ? "feature_" + key : key);
     if (!setting) return refuse(kUnknownSetting, fmt::format("unknown system configuration key {:.100}", key));
@@ -123,6 +141,24 @@ void get_observers(const Group& group, Params&, Reply reply) {
     json.begin_array();
     for (const NodeId& node : info.config.observers) json.bare_hex(node);
     return json.end_array().take();
+  });
+}
+
+// Management tools forget a node that is missing here, and then no longer report that it is down.
+void get_members(const Group& group, Params&, Reply reply) {
+  from_info(group, std::move(reply), [](const Info& info) {
+    JsonWriter json;
+    write_ids(json.begin_array(), sealers_and_candidates(info.config));
+    for (const NodeId& node : info.config.observers) json.bare_hex(node);
+    return json.end_array().take();
+  });
+}
+
+void get_group_status(const Group& group, Params&, Reply reply) {
+  from_status(group.node, std::move(reply), [](const Status& status) {
+    JsonWriter json;
+    json.begin_object().key("code").text("0x0").key("message").text(status.halt_reason);
+    return json.key("status").text(status.halted ? "STOPPED" : "RUNNING").end_object().take();
   });
 }
 
