@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
+#include "apps/export/group/export_client.hpp"
 #include "base/text_encoding.hpp"
 #include "cli/client/rpc_options.hpp"
 #include "cli/shell/commands.hpp"
@@ -57,16 +58,20 @@ Answer render_sql(const shell::SqlResult& result) {
   return {format_rows(result), json.end_array().end_object().take()};
 }
 
+Result<shell::SqlResult> run_statement(const shell::Profile& profile, const std::string& text) {
+  const net::ServerUrl server = client::server_of(profile.endpoint);
+  return shell::run_sql(profile, TRY(shell::parse_sql(text)),
+                        exporter::fisco2_row_pages({server.text, profile.endpoint.group, server.credentials}));
+}
+
 }  // namespace
 
 void add_sql(Commands& commands) {
   const auto profile = std::make_shared<shell::Profile>();
   const auto text = std::make_shared<std::string>();
   Command& app = commands.add(commands.root(), "sql", "run an SQL statement on a group's FISCO BCOS tables",
-                              "hanse sql \"select * from orders where buyer = 'Ada'\"", [=](Format) -> Result<Answer> {
-                                const shell::SqlStatement statement = TRY(shell::parse_sql(*text));
-                                return render_with(render_sql, shell::run_sql(*profile, statement));
-                              });
+                              "hanse sql \"select * from orders where buyer = 'Ada'\"",
+                              [=](Format) { return render_with(render_sql, run_statement(*profile, *text)); });
   app.add_option("STATEMENT", *text, "SELECT, INSERT, UPDATE, DELETE, CREATE TABLE, ALTER TABLE, DESC or SHOW TABLES")
       ->required();
   add_account_options(app, profile->from, profile->accounts);

@@ -11,6 +11,7 @@
 #include "base/hex.hpp"
 #include "base/text_encoding.hpp"
 #include "client/requests/contract_calls.hpp"
+#include "client/shell/sql_fisco2.hpp"
 #include "codec/abi.hpp"
 #include "protocol/system_contracts.hpp"
 
@@ -18,7 +19,6 @@ namespace hanse::shell {
 namespace {
 
 constexpr std::uint32_t kRowsPerCall = 500;  // The table contract's limit.
-constexpr std::uint32_t kSelectedRowsMax = 100'000;
 constexpr Address kTableManager = built_in(0x1002), kFileSystem = built_in(0x100e);
 
 using Arguments = std::initializer_list<abi::Value>;
@@ -48,6 +48,11 @@ class StatementRunner {
  public:
   StatementRunner(const Profile& profile, client::GroupClient& group, const SqlStatement& statement)
       : profile_(profile), group_(group), statement_(statement) {}
+
+  // Only a 2.x group has this function, and the others revert.
+  bool has_fisco2_tables() {
+    return call(kTableManager, "select(string,string,string,string)", {port::kFisco2Catalogue, "", "", ""}).has_value();
+  }
 
   Result<SqlResult> run() {
     using enum SqlStatement::Kind;
@@ -108,10 +113,10 @@ class StatementRunner {
     if (std::set(statement_.columns.begin(), statement_.columns.end()).size() != statement_.columns.size())
       return fail(Code::bad_request, "the statement lists a column twice");
     if (statement_.kind == SqlStatement::Kind::update)
-      for (const SqlValue& value : statement_.values) TRY(check_is_literal(value));
+      for (const SqlValue& value : statement_.values) TRY(check_is_literal(columns_, value));
     for (const auto& [column, comparison, value] : statement_.conditions) {
       const bool is_text = TRY(index_of(column)) > 0 || !has_integer_key_;
-      TRY(check_is_literal(value));
+      TRY(check_is_literal(columns_, value));
       const bool is_number = !value.is_quoted && value.text.find_first_not_of("-.0123456789") == value.text.npos;
       if (is_text && is_number && comparison < SqlOperator::equal)
         return fail(Code::bad_request,
@@ -119,12 +124,6 @@ class StatementRunner {
                     column, value.text);
     }
     return {};
-  }
-
-  Result<void> check_is_literal(const SqlValue& value) const {
-    if (value.is_quoted || !index_of(value.text.substr(0, value.text.find_first_of("-/%|")))) return {};
-    return fail(Code::bad_request, "a value cannot refer to a column; to use the text '{}', put it in quotes",
-                printable(value.text));
   }
 
   SqlResult describe_table() const {
@@ -166,8 +165,7 @@ class StatementRunner {
       }
       if (page.size < page_size) break;
     }
-    if (result.rows.size() <= kSelectedRowsMax) return result;
-    return fail(Code::too_large, "more than {} rows match; narrow the query, or use `hanse export`", kSelectedRowsMax);
+    return within_row_limit(std::move(result));
   }
 
   Result<std::uint64_t> count_rows() {
@@ -206,12 +204,7 @@ class StatementRunner {
   const std::string& key() const { return columns_.front(); }
   const SqlRow& named_columns() const { return statement_.columns.empty() ? columns_ : statement_.columns; }
 
-  Result<std::size_t> index_of(const std::string& column) const {
-    const auto found = std::ranges::find(columns_, column);
-    if (found != columns_.end()) return static_cast<std::size_t>(found - columns_.begin());
-    return fail(Code::not_found, "the table has no column {:.100}; its columns are {}{}", printable(column),
-                fmt::join(columns_, ", "), did_you_mean(column, columns_));
-  }
+  Result<std::size_t> index_of(const std::string& column) const { return find_column(columns_, column); }
 
   Bytes calldata(std::string_view signature, Arguments arguments) const {
     Bytes input = to_bytes(BytesView(hash_of(group_.suite(), as_bytes(signature))).first(4));
@@ -246,9 +239,29 @@ class StatementRunner {
 
 }  // namespace
 
-Result<SqlResult> run_sql(const Profile& profile, const SqlStatement& statement) {
+Result<SqlResult> run_sql(const Profile& profile, const SqlStatement& statement, const RowPages& read) {
   const auto group = TRY(client::connect(profile.endpoint));
-  return StatementRunner(profile, *group, statement).run();
+  StatementRunner runner(profile, *group, statement);
+  return runner.has_fisco2_tables() ? run_fisco2_sql(statement, read) : runner.run();
+}
+
+Result<SqlResult> within_row_limit(SqlResult result) {
+  if (result.rows.size() <= kSelectedRowsMax) return result;
+  return fail(Code::too_large, "more than {} rows match; narrow the query, or use `hanse export`", kSelectedRowsMax);
+}
+
+Result<std::size_t> find_column(const SqlRow& columns, const std::string& column) {
+  const auto found = std::ranges::find(columns, column);
+  if (found != columns.end()) return static_cast<std::size_t>(found - columns.begin());
+  return fail(Code::not_found, "the table has no column {:.100}; its columns are {}{}", printable(column),
+              fmt::join(columns, ", "), did_you_mean(column, columns));
+}
+
+Result<void> check_is_literal(const SqlRow& columns, const SqlValue& value) {
+  const std::string first_word = value.text.substr(0, value.text.find_first_of("-/%|"));
+  if (value.is_quoted || !std::ranges::contains(columns, first_word)) return {};
+  return fail(Code::bad_request, "a value cannot refer to a column; to use the text '{}', put it in quotes",
+              printable(value.text));
 }
 
 }  // namespace hanse::shell

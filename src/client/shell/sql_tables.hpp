@@ -5,6 +5,7 @@
 
 #include "client/shell/profile.hpp"
 #include "client/shell/sql_parser.hpp"
+#include "protocol/ports/export_port.hpp"
 
 namespace hanse::shell {
 
@@ -17,8 +18,18 @@ struct SqlResult {
   std::optional<std::uint64_t> changed_count;  // Of INSERT, UPDATE and DELETE.
 };
 
-// A query for more than 500 rows takes several calls, which may see different blocks. Errors: not_found (a table or
-// column), bad_request, too_large, and those of contract_send().
-Result<SqlResult> run_sql(const Profile& profile, const SqlStatement& statement);
+// Returns a page of a group's rows. It sets the query's block, and uses the same one for all queries.
+using RowPages = std::function<Result<port::ExportTableRows::Page>(port::ExportTableRows)>;
+
+// Only a FISCO BCOS 2.x group is read through `read`. In others, a query for more than 500 rows takes several calls,
+// which may see different blocks. Errors: not_found (a table or column), bad_request, too_large, and those of
+// contract_send().
+Result<SqlResult> run_sql(const Profile& profile, const SqlStatement& statement, const RowPages& read);
+
+// These checks apply to both kinds of tables.
+constexpr std::uint32_t kSelectedRowsMax = 100'000;
+Result<SqlResult> within_row_limit(SqlResult result);
+Result<std::size_t> find_column(const SqlRow& columns, const std::string& column);
+Result<void> check_is_literal(const SqlRow& columns, const SqlValue& value);
 
 }  // namespace hanse::shell

@@ -6,7 +6,7 @@
 #include "computing/executor/calls/trace.hpp"
 #include "computing/precompiled/tables/conditions.hpp"
 #include "computing/precompiled/tables/files.hpp"
-#include "node/queries/export_queries.hpp"
+#include "node/queries/export_fisco2.hpp"
 #include "node/queries/node_service.hpp"
 #include "storage/commitment/state_trie.hpp"
 #include "storage/ledger/state_history.hpp"
@@ -30,9 +30,7 @@ std::pair<std::string_view, std::string_view> split_table_key(BytesView key) {
   return {as_text(key.subspan(2, key[1])), as_text(key.subspan(2U + key[1]))};
 }
 
-Result<KeyPrefixes> user_table_prefixes(const std::vector<std::string>& names) {
-  if (names.size() > port::kExportTableCountMax)
-    return fail(Code::too_large, "a query can name at most {} tables", port::kExportTableCountMax);
+Result<KeyPrefixes> bfs_table_prefixes(const std::vector<std::string>& names) {
   KeyPrefixes prefixes;
   for (const std::string& name : names) {
     const std::string path = precompiled::table_path(name);
@@ -44,6 +42,23 @@ Result<KeyPrefixes> user_table_prefixes(const std::vector<std::string>& names) {
     const std::string example = table_key_prefix(precompiled::table_path(std::string(size, 'x')));
     prefixes.push_back(example.substr(0, example.size() - size));
   }
+  return prefixes;
+}
+
+bool reads_fisco2_tables(const ledger::LedgerView& view, bool with_ids) {
+  return with_ids && view.config().features.has(Feature::fisco2_rules);
+}
+
+// Returns no prefix if the group cannot have a row.
+Result<KeyPrefixes> user_table_prefixes(const ledger::LedgerView& view, const std::vector<std::string>& names,
+                                        bool with_ids, const std::optional<std::string>& key = {}) {
+  if (names.size() > port::kExportTableCountMax)
+    return fail(Code::too_large, "a query can name at most {} tables", port::kExportTableCountMax);
+  const bool is_fisco2 = reads_fisco2_tables(view, with_ids);
+  KeyPrefixes prefixes =
+      TRY(is_fisco2 ? fisco2_table_prefixes(view.config().suite, names, key) : bfs_table_prefixes(names));
+  // Tables cannot be dropped, so a chain whose /tables directory is empty has never had one.
+  if (!is_fisco2 && !TRY(view.get(state::table_key("keys of /tables", {})))) prefixes.clear();
   std::ranges::sort(prefixes);
   prefixes.erase(std::ranges::unique(prefixes).begin(), prefixes.end());
   return prefixes;
@@ -52,11 +67,6 @@ Result<KeyPrefixes> user_table_prefixes(const std::vector<std::string>& names) {
 bool has_any_prefix(BytesView key, const KeyPrefixes& prefixes) {
   const auto after = std::upper_bound(prefixes.begin(), prefixes.end(), as_text(key));
   return after != prefixes.begin() && as_text(key).starts_with(*std::prev(after));
-}
-
-// Tables cannot be dropped, so a chain whose /tables directory is empty has never had one.
-Result<bool> has_user_tables(const ledger::LedgerView& view) {
-  return TRY(view.get(state::table_key("keys of /tables", {}))).has_value();
 }
 
 // Calls `visit`, which returns the bytes that it added to the page, for the latest state's keys from `start` on.
@@ -105,10 +115,12 @@ Result<void> check_block_reached(const ledger::LedgerView& view, BlockNumber blo
 
 class UserRowReader {
  public:
-  explicit UserRowReader(ViewPtr view) : view_(std::move(view)) {}
+  explicit UserRowReader(ViewPtr view) : view_(std::move(view)), fisco2_(view_) {}
 
-  Result<port::ExportedRow> read(BytesView state_key, BlockNumber block) {
+  // Returns nothing if the key is not that of a row.
+  Result<std::optional<port::ExportedRow>> read(BytesView state_key, BlockNumber block) {
     const auto [path, stored_key] = split_table_key(state_key);
+    if (!path.starts_with(kTableFolder)) return pruned_as_not_found(fisco2_.read(path, stored_key, block));
     const precompiled::TableInfo* info = TRY(find_info(std::string(path)));
     if (info->is_numeric && stored_key.size() != sizeof(std::int64_t)) return mismatch(path);
     const auto stored = TRY(pruned_as_not_found(ledger::StateAt(view_, block).get(state_key)));
@@ -142,6 +154,7 @@ class UserRowReader {
   }
 
   const ViewPtr view_;
+  Fisco2RowReader fisco2_;
   std::map<std::string, precompiled::TableInfo> infos_;
 };
 
@@ -205,13 +218,13 @@ Result<port::ExportedContract> exported_contract(const ledger::LedgerView& view,
 
 Result<port::ExportTableWrites::Page> export_page(const ViewPtr& view, const port::ExportTableWrites& query,
                                                   const ExportLimits& limits) {
-  const auto prefixes = TRY(user_table_prefixes(query.tables));
+  const auto prefixes = TRY(user_table_prefixes(*view, query.tables, query.with_ids));
   TRY(check_block_reached(*view, query.after));
   if (TRY(view->header_hash(query.after)) != query.after_hash)
     return fail(Code::wrong_genesis, "block {} has changed, so the chain was restored or replaced", query.after);
   const BlockNumber last = std::clamp(query.last, query.after, view->head().number);
-  const bool has_tables = TRY(has_user_tables(*view));
-  port::ExportTableWrites::Page page{.last = has_tables ? query.after : last};
+  port::ExportTableWrites::Page page{.last = prefixes.empty() ? last : query.after,
+                                     .has_fisco2_tables = reads_fisco2_tables(*view, query.with_ids)};
   UserRowReader reader(view);
   ExportBudget budget(limits);
   while (page.last < last) {
@@ -220,8 +233,8 @@ Result<port::ExportTableWrites::Page> export_page(const ViewPtr& view, const por
     const auto keys = TRY(pruned_as_not_found(keys_written_by(view, page.last)));
     for (const Bytes& key : keys) {
       if (!has_any_prefix(key, prefixes)) continue;
-      page.rows.push_back(TRY(reader.read(key, page.last)));
-      budget.add(exported_size(page.rows.back()));
+      if (auto row = TRY(reader.read(key, page.last)))
+        budget.add(exported_size(page.rows.emplace_back(std::move(*row))));
     }
     if (budget.is_spent()) break;
   }
@@ -231,16 +244,16 @@ Result<port::ExportTableWrites::Page> export_page(const ViewPtr& view, const por
 
 Result<port::ExportTableRows::Page> export_page(const ViewPtr& view, const port::ExportTableRows& query,
                                                 const ExportLimits& limits) {
-  const auto prefixes = TRY(user_table_prefixes(query.tables));
+  const auto prefixes = TRY(user_table_prefixes(*view, query.tables, query.with_ids, query.key));
   TRY(check_block_reached(*view, query.block));
   port::ExportTableRows::Page page;
-  if (!TRY(has_user_tables(*view))) return page;
+  if (prefixes.empty()) return page;
   TRY(pruned_as_not_found(view->keeps_state_of(query.block)));
   UserRowReader reader(view);
   const auto add_row = [&](BytesView key) -> Result<std::size_t> {
     auto row = TRY(reader.read(key, query.block));
-    const std::size_t size = exported_size(row);
-    if (!row.is_deletion) page.rows.push_back(std::move(row));
+    const std::size_t size = row ? exported_size(*row) : kExportedItemBytes;
+    if (row && !row->is_deletion) page.rows.push_back(std::move(*row));
     return size;
   };
   page.next = TRY(scan_key_page(*view, prefixes, query.start, limits, add_row));

@@ -115,4 +115,20 @@ Result<std::unique_ptr<ExportClient>> open_export_client(const GroupSourceOption
       });
 }
 
+std::function<Result<port::ExportTableRows::Page>(port::ExportTableRows)> fisco2_row_pages(GroupSourceOptions options) {
+  return [options = std::move(options), client = std::shared_ptr<ExportClient>(),
+          block = BlockNumber()](port::ExportTableRows query) mutable -> Result<port::ExportTableRows::Page> {
+    if (!client) {
+      auto opened = TRY(open_export_client(options));
+      const Hash head = TRY(opened->fetch(port::ExportInfo{})).head_hash;
+      block = opened->head();
+      if (!TRY(opened->fetch(port::ExportTableWrites{{}, block, head, block, true})).has_fisco2_tables)
+        return fail(Code::not_supported, "this node cannot list the tables of FISCO BCOS 2.x; upgrade it");
+      client = std::move(opened);
+    }
+    query.block = block;
+    return client->fetch(query);
+  };
+}
+
 }  // namespace hanse::exporter

@@ -49,6 +49,10 @@ class ExportClient {
 // Loads the certificates, but does not connect yet.
 Result<std::unique_ptr<ExportClient>> open_export_client(const GroupSourceOptions& options);
 
+// Returns a function that reads pages of table rows, all as of the head at its first call, when it also connects. It
+// fails with not_supported unless the node can export the tables of a FISCO BCOS 2.x group.
+std::function<Result<port::ExportTableRows::Page>(port::ExportTableRows)> fisco2_row_pages(GroupSourceOptions options);
+
 // In the errors of these two functions, temporary failures get the code unreachable or timeout.
 Error classify_rejection(const net::Endpoint& endpoint, const net::HttpResponse& response);  // The status is not 200.
 Result<std::string> parse_export_response(std::string_view body);  // Extracts the encoded ExportChunk.

@@ -22,10 +22,12 @@ struct MirrorCursor {
   BlockNumber block = 0;
   std::optional<Hash> block_hash;             // unset before the first step
   std::optional<Bytes> scan_start = Bytes();  // unset once the snapshot is complete
+  bool has_fisco2_tables = false;             // The snapshot includes them, which release 0.4.0 does not.
   bool operator==(const MirrorCursor&) const = default;
   static void fields(auto& self, auto&& field) {
     field(1, self.version), field(2, self.tables), field(3, self.block), field(4, self.block_hash);
     field(5, self.scan_start);
+    field(6, self.has_fisco2_tables);
   }
 };
 
@@ -37,8 +39,9 @@ std::string new_generation_advice(std::uint64_t generation) {
 }
 
 bool is_user_table_name(std::string_view name) {
-  constexpr std::string_view kAllowed = "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789_/";
-  return name.size() <= port::kExportTableNameSizeMax && name.find_first_not_of(kAllowed) == std::string_view::npos &&
+  constexpr std::string_view kAllowed = "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789_/$@";
+  constexpr std::size_t kSizeMax = 48;  // The node applies the stricter rules of its group.
+  return name.size() <= kSizeMax && name.find_first_not_of(kAllowed) == std::string_view::npos &&
          !fmt::format("/{}/", name).contains("//");
 }
 
@@ -68,11 +71,14 @@ Result<std::vector<port::ExportedRow>> fetch_mirror_rows(ExportClient& client, M
     cursor.block_hash = TRY(client.fetch(port::ExportInfo{})).head_hash;
     cursor.block = client.head();
   }
-  auto writes = TRY(client.fetch(port::ExportTableWrites{cursor.tables, cursor.block, *cursor.block_hash, last}));
+  auto writes = TRY(client.fetch(port::ExportTableWrites{cursor.tables, cursor.block, *cursor.block_hash, last, true}));
+  if (cursor.has_fisco2_tables && !writes.has_fisco2_tables)
+    return fail(Code::not_supported, "this node cannot export the tables of FISCO BCOS 2.x; upgrade it");
+  if (writes.has_fisco2_tables && !std::exchange(cursor.has_fisco2_tables, true)) cursor.scan_start = Bytes();
   cursor.block = writes.last;
   cursor.block_hash = writes.last_hash;
   if (cursor.scan_start) {
-    auto page = TRY(client.fetch(port::ExportTableRows{cursor.tables, cursor.block, *cursor.scan_start}));
+    auto page = TRY(client.fetch(port::ExportTableRows{cursor.tables, cursor.block, *cursor.scan_start, true}));
     std::ranges::move(page.rows, std::back_inserter(writes.rows));
     if (page.next.empty()) cursor.scan_start.reset();
     else cursor.scan_start = std::move(page.next);

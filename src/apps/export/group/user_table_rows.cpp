@@ -57,7 +57,7 @@ TablePtr make_user_table(std::uint64_t generation) {
 
 void add_user_table_row(const port::ExportedRow& row, Rows& rows) {
   // A table's name cannot contain a colon.
-  rows.add_text(to_hex0x(sha256(as_bytes(row.table + ':' + row.key))));
+  rows.add_text(to_hex0x(sha256(as_bytes(row.table + ':' + (row.id.empty() ? row.key : to_hex(row.id))))));
   rows.add_integer(row.block);
   rows.add_text(clean_text(row.table));
   rows.add_text(clean_text(row.key_field));

@@ -52,6 +52,7 @@ Json settings_json(const GroupConfig& config) {
         "feature_wasm", "feature_tx_identity_v2", "feature_confidential_payments", "feature_timed_governance",
         "feature_adjustable_limits", "feature_payment_ids", "feature_explicit_grants", "feature_no_ring_signatures"})
     keys.emplace_back(key);
+  if (config.features.has(Feature::fisco2_rules)) keys.emplace_back("feature_fisco2_rules_v2");
   Json settings = Json::array();
   for (const std::string_view key : keys) {
     const Setting setting = setting_of(config, key).value_or(Setting());
