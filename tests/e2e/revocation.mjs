@@ -20,7 +20,8 @@ async function probe(world, secrets) {
       const control = world.control[entry.takes];
       if (control) await until(`a valid credential gets in at ${entry.name}`, 60_000, () => entry.admits(world, port, control));
       for (const [credential, secret] of secrets)
-        if (credential.form === entry.takes) cells.push({ entry, name: `${credential.name} at ${entry.name}`, isIn: await entry.admits(world, port, secret) });
+        if (credential.form === entry.takes && (secret.tls || !entry.needsCertificate))
+          cells.push({ entry, name: `${credential.name} at ${entry.name}`, isIn: await entry.admits(world, port, secret) });
     }
   return cells;
 }
@@ -89,9 +90,9 @@ const events = {
   // The backup is older than the revocations.
   async 'a restore'(world, check) {
     stop(world);
-    rmSync(join(world.node.dir, 'groups/group0/data'), { recursive: true });
+    rmSync(join(world.node.dir, 'groups/1/data'), { recursive: true });
     if (world.pair)
-      for (const name of ['data', 'data.initialised', 'data.config']) rmSync(join(world.pair.standby, 'groups/group0', name), { recursive: true, force: true });
+      for (const name of ['data', 'data.initialised', 'data.config']) rmSync(join(world.pair.standby, 'groups/1', name), { recursive: true, force: true });
     for (const name of ['config.ini', 'conf/access.ini', 'conf/ca.crt', 'conf/crl.pem']) rmSync(join(world.node.dir, name));
     world.run('restore', world.path('../backup'), world.node.dir, '--accept=old-credentials');
     rmSync(join(world.node.dir, 'rpc1'), { recursive: true, force: true }); // The backup has brought the removed service back.
@@ -185,4 +186,4 @@ async function cross(chain, hasPair) {
 
 const chosen = selectStages(['single', 'pair']);
 checkTable();
-for (const stage of chosen) await accept(`revocations: ${stage}`, { nodes: 1, room: 2 }, chain => cross(chain, stage === 'pair'));
+for (const stage of chosen) await accept(`revocations: ${stage}`, { nodes: 1, room: 2, args: ['--group', '1'] }, chain => cross(chain, stage === 'pair'));

@@ -6,10 +6,11 @@ import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { connect } from 'node:tls';
+import { Channel } from '../../conformance/fisco2/channel.mjs';
 import { Socket, callWith } from '../harness/access.mjs';
 import { root, until } from '../harness/chain.mjs';
 
-const kWeb3Call = ['eth_blockNumber'], kNativeCall = ['getBlockNumber', 'group0', ''];
+const kWeb3Call = ['eth_blockNumber'], kNativeCall = ['getBlockNumber', '1', ''], kFisco2Call = ['getBlockNumber', 1];
 
 const optionsFor = (world, secret) => ({ token: secret.token, tls: { ...world.tls, ...secret.tls } });
 // A refusal is an HTTP status, a TLS alert or a closed port. Any other error fails the test.
@@ -24,6 +25,12 @@ const overWebSocket = isNative => (world, port, secret) =>
     socket.close();
     return true;
   }, refused);
+
+// The Channel protocol has no field for a token, so only a certificate can get in.
+const overChannel = (world, port, secret) => Channel.connect(port, optionsFor(world, secret).tls).then(channel => {
+  channel.close();
+  return true;
+}, error => (/closed the connection/.test(error.message) ? false : refused(error)));
 
 // The server sends an alert for a certificate that it rejects. Otherwise it speaks, or closes after the client's goodbye.
 const overTls = (world, port, { tls }) => new Promise(resolve => {
@@ -52,6 +59,8 @@ export const entryPoints = [
   ...['native_port', 'wasm_port'].flatMap(key => [
     { name: `${key} over HTTP`, key, takes: 'client', admits: overHttp(kNativeCall) },
     { name: `${key} over WebSocket`, key, takes: 'client', admits: overWebSocket(true) }]),
+  { name: 'the 2.x API over HTTP', key: 'native_port', takes: 'client', admits: overHttp(kFisco2Call) },
+  { name: 'the Channel protocol', key: 'native_port', takes: 'client', needsCertificate: true, admits: overChannel },
   { name: 'the P2P handshake', key: 'listen_port', takes: 'node', admits: overTls },
   { name: 'a P2P session', key: 'listen_port', takes: 'peer', admits: asPeer },
   ...['rpc_port', 'gateway_port', 'executor_port', 'port'].map(key => ({ name: `the site's ${key}`, key, takes: 'service', admits: overTls })),

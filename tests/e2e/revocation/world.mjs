@@ -98,7 +98,7 @@ export class World {
     return this.identity(`clients/${name}/sdk`);
   }
   peer(name) {
-    const [id] = this.run('key', 'show', this.path(`${name}/groups/group0/node.key`)).match(/[0-9a-f]{128}/);
+    const [id] = this.run('key', 'show', this.path(`${name}/groups/1/node.key`)).match(/[0-9a-f]{128}/);
     return { peer: new Process(this.path(name)), id };
   }
   async walletSession() {
