@@ -8,10 +8,11 @@ import java.io.InputStreamReader;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** The line protocol of README.md, which both Java programs speak. */
+/** The line protocol of README.md, which both Java programs speak. It is Java 8, because web3sdk 2.4 needs an old JDK. */
 final class Driver {
     interface Connection {
         Object execute(String command, JsonNode request) throws Exception;
@@ -28,8 +29,15 @@ final class Driver {
         System.out.println(line);
     }
 
+    /** Returns a map of alternating names and values. */
+    static Map<Object, Object> object(Object... fields) {
+        Map<Object, Object> object = new HashMap<>();
+        for (int i = 0; i < fields.length; i += 2) object.put(fields[i], fields[i + 1]);
+        return object;
+    }
+
     static void printEvent(Object block, String transaction, String data, List<String> topics) {
-        print("event", Map.of("block", block, "transaction", transaction, "data", data, "topics", topics));
+        print("event", object("block", block, "transaction", transaction, "data", data, "topics", topics));
     }
 
     static void serve(Connector connector) throws Exception {

@@ -25,22 +25,30 @@ function buildOnce(stamp, files, build) {
   });
 }
 
-// Returns the command line of the program for `sdk`, which is java-sdk or web3sdk.
-export function buildJava(sdk) {
-  const [libraries, classes] = ['libraries', 'classes'].map(name => join(target, sdk, name));
-  buildOnce(join(target, sdk, 'fetched'), [join(here, sdk, 'pom.xml')], mvn => {
+// Returns the command line of the program for `sdk`, which is java-sdk or web3sdk. Only web3sdk accepts another `version`.
+export function buildJava(sdk, { version = '', java = 'java' } = {}) {
+  const directory = version ? `${sdk}-${version}` : sdk;
+  const properties = version ? [`-Dsdk.version=${version}`, `-Dsdk.directory=${directory}`] : [];
+  const [libraries, classes] = ['libraries', 'classes'].map(name => join(target, directory, name));
+  buildOnce(join(target, directory, 'fetched'), [join(here, sdk, 'pom.xml')], mvn => {
     rmSync(libraries, { recursive: true, force: true });
-    const { status, error, stdout } = mvn(join(here, sdk), '-q', 'dependency:copy-dependencies');
-    if (status !== 0) throw new Error(`Maven cannot fetch ${sdk}: ${error?.message ?? stdout}`);
+    const { status, error, stdout } = mvn(join(here, sdk), '-q', ...properties, 'dependency:copy-dependencies');
+    if (status !== 0) throw new Error(`Maven cannot fetch ${directory}: ${error?.message ?? stdout}`);
   });
   const sources = [join(here, 'Driver.java'), join(here, sdk, 'Main.java')];
-  buildOnce(join(target, sdk, 'compiled'), [join(here, sdk, 'pom.xml'), ...sources], () => {
+  buildOnce(join(target, directory, 'compiled'), [join(here, sdk, 'pom.xml'), ...sources], () => {
     // The SDKs bring a Lombok whose annotation processor breaks this compiler.
     const options = [...kJavaOptions.map(option => `-J${option}`), '-proc:none', '-cp', join(libraries, '*'), '-d', classes];
-    execFileSync('javac', [...options, ...sources], { stdio: 'inherit' });
+    const release = sdk === 'web3sdk' ? ['--release', '8', '-Xlint:-options'] : [];
+    execFileSync('javac', [...options, ...release, ...sources], { stdio: 'inherit' });
   });
-  return ['java', ...kJavaOptions, '-Dorg.slf4j.simpleLogger.defaultLogLevel=warn', '-cp', `${classes}:${libraries}/*`, 'Main'];
+  return [java, ...kJavaOptions, '-Dorg.slf4j.simpleLogger.defaultLogLevel=warn', '-cp', `${classes}:${libraries}/*`, 'Main'];
 }
+
+// The Python and Node.js SDKs are in no package registry, so `sdk` is a checkout that has its dependencies installed.
+export const pythonCommand = (sdk, python) => [python, '-B', join(here, 'python/main.py'), sdk];
+// The SDK offers only the curve secp256k1, which TLS 1.3 lacks.
+export const nodejsCommand = (sdk, node) => [node, '--tls-max-v1.2', join(here, 'nodejs/main.mjs'), sdk];
 
 function goBuild(name, source) {
   const program = join(target, 'go', name);

@@ -2,6 +2,9 @@
 // Copyright the Hanse authors
 // The stages that run the real SDKs.
 import assert from 'node:assert/strict';
+import { randomBytes } from 'node:crypto';
+import { cpSync } from 'node:fs';
+import { join } from 'node:path';
 import { buildGo, buildGoConsole, buildJava } from '../../conformance/fisco2/clients.mjs';
 import { accept, now, option } from '../harness/chain.mjs';
 import { Application } from './application.mjs';
@@ -11,17 +14,33 @@ import { checkJavaReads } from './java-reads.mjs';
 
 const chainOptions = (isSm, nodes = 4) => ({ nodes, funded: false, args: ['--fisco2', '--open', ...(isSm ? ['--sm'] : [])] });
 
-export const javaStage = (name, sdk, isSm = false) => accept(name, chainOptions(isSm), async chain => {
-  const command = buildJava(sdk);
+// Returns a directory with the certificates of only one protocol, because the Java SDK tries the other if one fails.
+function certificatesOf(chain, isSmTls) {
+  const directory = join(chain.dir, '../certificates');
+  const names = isSmTls ? ['sm_ca.crt', 'sm_sdk.crt', 'sm_sdk.key', 'sm_ensdk.crt', 'sm_ensdk.key'] : ['ca.crt', 'sdk.crt', 'sdk.key'];
+  for (const name of names) cpSync(join(sdkDirectory(chain), name), join(directory, name.replace('sm_', 'gm/gm')));
+  return directory;
+}
+
+// Both connections send and receive 6 MB. The subscriber is that of Application.checkMessages.
+async function checkLargeMessage(first) {
+  const data = randomBytes(3_000_000).toString('hex');
+  assert.ok(await first('request', { topic: 'orders', data }) === `re: ${data}`, 'the response differs from the large request');
+}
+
+export const javaStage = (name, sdk, { isSm = false, isSmTls = false, build = () => buildJava(sdk) } = {}) => accept(name, chainOptions(isSm), async chain => {
+  const command = build();
   const application = new Application(chain, isSm);
+  const certificates = certificatesOf(chain, isSmTls);
   await startChain(chain);
   await withDriver(chain, command, async driver => {
-    const first = await driver.connect(peerOf(chain, 0), sdkDirectory(chain));
-    const second = await driver.connect(peerOf(chain, 1), sdkDirectory(chain));
+    const first = await driver.connect(peerOf(chain, 0), certificates);
+    const second = await driver.connect(peerOf(chain, 1), certificates);
     const receipts = await application.checkTransactions(first);
     if (sdk === 'java-sdk') await checkJavaReads(chain, first, receipts, isSm);
     await application.checkEvents(driver, first, second);
     await application.checkMessages(driver, first, second);
+    await checkLargeMessage(first);
     await application.restartSecondNode(first);
     await application.checkReconnection(driver, first, second);
   });

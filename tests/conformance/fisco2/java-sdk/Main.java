@@ -46,8 +46,8 @@ import org.fisco.bcos.sdk.transaction.manager.TransactionProcessorFactory;
 public final class Main implements Driver.Connection {
     private final BcosSDK sdk;
     private final Client client;
-    private final CryptoKeyPair key;
     private final TransactionProcessor processor;
+    private CryptoKeyPair key;
 
     public static void main(String[] arguments) throws Exception {
         // By default the SDK reconnects every 20 s, and renews its event subscriptions every 10 s.
@@ -72,10 +72,13 @@ public final class Main implements Driver.Connection {
         String data = request.path("data").asText();
         return switch (command) {
             case "address" -> key.getAddress();
+            case "account" -> loadAccount(data);
+            case "sign" -> processor.createSignedTransaction(to, data, key);
             case "send" -> processor.sendTransactionAndGetReceipt(to, data, key);
             case "call" -> processor.executeCall(key.getAddress(), to, data).getCallResult();
             case "watch" -> watch(to, request.get("topic").asText(), request.get("from").asText());
-            case "listen" -> listen(request.get("topic").asText());
+            case "listen" -> listen(request.get("topic").asText(), request.path("privateKey").asText());
+            case "publish" -> publish(request.get("topic").asText(), request.get("publicKey").asText());
             case "request" -> request(message(request));
             case "broadcast" -> broadcast(message(request));
             case "load" -> load(to, data, request);
@@ -84,6 +87,12 @@ public final class Main implements Driver.Connection {
             case "service" -> invokeService(request);
             default -> throw new IllegalArgumentException("unknown command " + command);
         };
+    }
+
+    private String loadAccount(String file) {
+        client.getCryptoSuite().loadAccount("pem", file, null);
+        key = client.getCryptoSuite().getCryptoKeyPair();
+        return key.getAddress();
     }
 
     private Object watch(String address, String topic, String from) {
@@ -100,15 +109,22 @@ public final class Main implements Driver.Connection {
         });
     }
 
-    private Object listen(String topic) {
-        sdk.getAmop().subscribeTopic(topic, new AmopCallback() {
+    private Object listen(String topic, String privateKey) {
+        AmopCallback callback = new AmopCallback() {
             @Override
             public byte[] receiveAmopMsg(AmopMsgIn message) {
                 String text = new String(message.getContent(), StandardCharsets.UTF_8);
                 Driver.print("message", text);
                 return ("re: " + text).getBytes(StandardCharsets.UTF_8);
             }
-        });
+        };
+        if (privateKey.isEmpty()) sdk.getAmop().subscribeTopic(topic, callback);
+        else sdk.getAmop().subscribePrivateTopics(topic, privateKey, callback);
+        return null;
+    }
+
+    private Object publish(String topic, String publicKey) {
+        sdk.getAmop().publishPrivateTopicWithHexPublicKeyList(topic, List.of(publicKey));
         return null;
     }
 

@@ -4,9 +4,9 @@
 import com.fasterxml.jackson.databind.JsonNode;
 import java.math.BigInteger;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.fisco.bcos.channel.client.ChannelPushCallback;
@@ -21,6 +21,7 @@ import org.fisco.bcos.channel.handler.ChannelConnections;
 import org.fisco.bcos.channel.handler.GroupChannelConnectionsConfig;
 import org.fisco.bcos.web3j.crypto.Credentials;
 import org.fisco.bcos.web3j.crypto.gm.GenCredential;
+import org.fisco.bcos.web3j.protocol.ObjectMapperFactory;
 import org.fisco.bcos.web3j.protocol.Web3j;
 import org.fisco.bcos.web3j.protocol.channel.ChannelEthereumService;
 import org.fisco.bcos.web3j.protocol.core.DefaultBlockParameterName;
@@ -28,11 +29,12 @@ import org.fisco.bcos.web3j.protocol.core.methods.request.Transaction;
 import org.fisco.bcos.web3j.protocol.core.methods.response.Log;
 import org.fisco.bcos.web3j.protocol.core.methods.response.TransactionReceipt;
 import org.fisco.bcos.web3j.tx.Contract;
+import org.fisco.bcos.web3j.tx.MerkleProofUtility;
 import org.fisco.bcos.web3j.tx.TransactionManager;
 import org.fisco.bcos.web3j.tx.txdecode.LogResult;
 import org.springframework.core.io.FileSystemResource;
 
-/** One connection of web3sdk. */
+/** One connection of web3sdk. It is Java 8, because web3sdk 2.4 needs an old JDK. */
 @SuppressWarnings("deprecation")
 public final class Main implements Driver.Connection {
     private static final BigInteger GAS = BigInteger.valueOf(30_000_000);
@@ -49,9 +51,9 @@ public final class Main implements Driver.Connection {
     private Main(String peer, String certificates) throws Exception {
         ChannelConnections group = new ChannelConnections();
         group.setGroupId(1);
-        group.setConnectionsStr(List.of(peer));
+        group.setConnectionsStr(Arrays.asList(peer));
         GroupChannelConnectionsConfig config = new GroupChannelConnectionsConfig();
-        config.setAllChannelConnections(List.of(group));
+        config.setAllChannelConnections(Arrays.asList(group));
         config.setCaCert(new FileSystemResource(certificates + "/ca.crt"));
         config.setSslCert(new FileSystemResource(certificates + "/sdk.crt"));
         config.setSslKey(new FileSystemResource(certificates + "/sdk.key"));
@@ -69,17 +71,18 @@ public final class Main implements Driver.Connection {
     public Object execute(String command, JsonNode request) throws Exception {
         String to = request.path("to").asText();
         String data = request.path("data").asText();
-        return switch (command) {
-            case "address" -> key.getAddress();
-            case "send" -> send(to, data);
-            case "call" -> web3j.call(Transaction.createEthCallTransaction(key.getAddress(), to, data), DefaultBlockParameterName.LATEST)
+        switch (command) {
+            case "address": return key.getAddress();
+            case "send": return send(to, data);
+            case "call": return web3j.call(Transaction.createEthCallTransaction(key.getAddress(), to, data), DefaultBlockParameterName.LATEST)
                     .send().getValue();
-            case "watch" -> watch(to, request.get("topic").asText(), request.get("from").asText());
-            case "listen" -> listen(request.get("topic").asText());
-            case "request" -> request(message(request));
-            case "broadcast" -> broadcast(message(request));
-            default -> throw new IllegalArgumentException("unknown command " + command);
-        };
+            case "watch": return watch(to, request.get("topic").asText(), request.get("from").asText());
+            case "listen": return listen(request.get("topic").asText());
+            case "request": return request(message(request));
+            case "broadcast": return broadcast(message(request));
+            case "verify": return verify(request);
+            default: throw new IllegalArgumentException("unknown command " + command);
+        }
     }
 
     private Object send(String to, String data) throws Exception {
@@ -92,16 +95,24 @@ public final class Main implements Driver.Connection {
         });
         TransactionReceipt receipt = future.get(30, TimeUnit.SECONDS);
         if (receipt.getTransactionHash() == null) throw new IllegalStateException(receipt.getStatus());
-        return Map.of("status", receipt.getStatus(), "transactionHash", receipt.getTransactionHash(), "from", receipt.getFrom(),
+        return Driver.object("status", receipt.getStatus(), "transactionHash", receipt.getTransactionHash(), "from", receipt.getFrom(),
                 "blockNumber", receipt.getBlockNumber(), "contractAddress", receipt.getContractAddress(), "output", receipt.getOutput());
+    }
+
+    private static Object verify(JsonNode request) throws Exception {
+        TransactionReceipt receipt = ObjectMapperFactory.getObjectMapper().treeToValue(request.get("receipt"), TransactionReceipt.class);
+        return Driver.object(
+                "transaction", MerkleProofUtility.verifyTransaction(receipt.getTransactionHash(), receipt.getTransactionIndex(),
+                        request.get("transactionsRoot").asText(), receipt.getTxProof()),
+                "receipt", MerkleProofUtility.verifyTransactionReceipt(request.get("receiptsRoot").asText(), receipt, receipt.getReceiptProof()));
     }
 
     private Object watch(String address, String topic, String from) {
         EventLogUserParams filter = new EventLogUserParams();
         filter.setFromBlock(from);
         filter.setToBlock("latest");
-        filter.setAddresses(new ArrayList<>(List.of(address)));
-        filter.setTopics(new ArrayList<>(List.of(topic)));
+        filter.setAddresses(new ArrayList<>(Arrays.asList(address)));
+        filter.setTopics(new ArrayList<>(Arrays.asList(topic)));
         service.registerEventLogFilter(filter, new ServiceEventLogPushCallback() {
             @Override
             public void onPushEventLog(int status, List<LogResult> results) {
@@ -126,7 +137,7 @@ public final class Main implements Driver.Connection {
                 push.sendResponse(response);
             }
         });
-        service.addTopics(new HashSet<>(List.of(topic)));
+        service.addTopics(new HashSet<>(Arrays.asList(topic)));
         service.updateTopicsToNode();
         return null;
     }

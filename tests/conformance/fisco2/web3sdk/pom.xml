@@ -8,15 +8,24 @@
   <groupId>hanse</groupId>
   <artifactId>fisco2-web3sdk</artifactId>
   <version>1</version>
+  <properties>
+    <sdk.version>2.6.4</sdk.version>
+    <sdk.directory>web3sdk</sdk.directory>
+  </properties>
   <dependencies>
     <dependency>
       <groupId>org.fisco-bcos</groupId>
       <artifactId>web3sdk</artifactId>
-      <version>2.6.4</version>
+      <version>${sdk.version}</version>
       <exclusions>
         <exclusion>
           <groupId>org.slf4j</groupId>
           <artifactId>slf4j-log4j12</artifactId>
+        </exclusion>
+        <!-- The Solidity compiler of version 2.4 is not in Maven Central. -->
+        <exclusion>
+          <groupId>org.ethereum</groupId>
+          <artifactId>solcJ-all</artifactId>
         </exclusion>
       </exclusions>
     </dependency>
@@ -27,7 +36,7 @@
     </dependency>
   </dependencies>
   <build>
-    <directory>${project.basedir}/../../../../build/fisco2/web3sdk</directory>
+    <directory>${project.basedir}/../../../../build/fisco2/${sdk.directory}</directory>
     <plugins>
       <plugin>
         <artifactId>maven-dependency-plugin</artifactId>
