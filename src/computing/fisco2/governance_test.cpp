@@ -76,6 +76,17 @@ TEST_P(Fisco2Governance, TheThresholdIsAtLeastTwoThirds) {
   EXPECT_EQ(request(governor(2), kGovernance, kGrantMember, {word(user)}), 1);
 }
 
+TEST_P(Fisco2Governance, OneOfSeveralSignersCannotChangeWriters) {
+  const auto add_writer = [&](const Address& from) {
+    return request(from, built_in(0x1005), "insert(string,string)", {"t", to_hex0x(from)});
+  };
+  caller = governor(0);
+  const std::array<abi::Value, 2> signers{word(user), word(vm::address(0x778))};
+  ASSERT_EQ(number(call(built_in(0x10001), "setSigners(address[],uint32)", {abi::list(signers), U256(2)})), 1U);
+  EXPECT_EQ(add_writer(user), -50000);
+  EXPECT_EQ(add_writer(governor(1)), 1);
+}
+
 TEST_P(Fisco2Governance, OnlyOperatorsCreateTablesAndRegisterNames) {
   const auto results_of = [&](const Address& from, std::string_view name) {
     return std::pair(request(from, kFactory, kCreateTable, {name, "k", "a"}),

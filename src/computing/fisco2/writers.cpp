@@ -70,8 +70,12 @@ Result<void> change_writers(Context& call) {
     return call.return_code(ReturnCode::list_name_too_long, "a table name has at most 48 bytes");
   if (!account) return call.return_code(ReturnCode::invalid_address, "an address has 40 hex digits");
   if (is_governed(call.config)) {
-    if (TRY(governor_weight(call, call.callee.from)) == 0)
+    const Committee committee = TRY(committee_of(call));
+    const Governor* governor = governor_for(committee, call.callee.from);
+    if (governor == nullptr || governor->weight == 0)
       return call.return_code(ReturnCode::permission_denied, "only a governor can change a list of writers");
+    if (call.has_rules_v2() && governor->signers_needed > 1)
+      return call.return_code(ReturnCode::permission_denied, "this governor needs several signers");
   } else if (!TRY(may_write(call, kPermissionList))) {
     return return_denied(call, kPermissionList);
   }

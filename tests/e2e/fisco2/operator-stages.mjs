@@ -59,6 +59,7 @@ export const monitorStage = name => accept(name, { args: ['--fisco2'] }, async c
   assert.deepEqual(await ask('getGroupPeers'), sealers);
   assert.deepEqual((await ask('getNodeIDList')).sort(), sealers.filter(id => id !== stopped).sort());
   assert.equal((await ask('queryGroupStatus')).status, 'RUNNING');
+  assert.equal((await rpc(chain.native(0), 'queryGroupStatus', 2)).status, 'INEXISTENT');
   assert.equal(await ask('getSystemConfigByKey', 'consensus_timeout'), '1');
   assert.deepEqual((await ask('getBlockByNumber', '0', false)).sealerList, []);
 });

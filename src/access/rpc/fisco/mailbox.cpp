@@ -74,6 +74,7 @@ Mailbox::Mailbox(amop::Broker& amop, const std::weak_ptr<const Listener>& owner,
     : caller_(std::move(caller)), amop_(amop), client_(amop.join(listener_of(owner))) {}
 
 Result<void> Mailbox::check_publishing(const amop::Message& message) const {
+  if (message.topic.starts_with("#!$")) return fail(Code::refused, "topics that start with #!$ are reserved");
   return check_message(caller_, {.method = kAmopPublish.name, .access = kAmopPublish.access, .topic = message.topic},
                        message.data.size());
 }

@@ -37,6 +37,13 @@ void of_node(const Groups& groups, Params& params, Reply reply) {
   if (group != nullptr) Handle(*group, params, std::move(reply));
 }
 
+// WeBASE asks about several groups at once, and discards all responses after an error.
+void query_group_status(const Groups& groups, Params& params, Reply reply) {
+  const std::string id = std::to_string(params.integer(0, "group"));
+  if (params.ok() && groups.find(id) == nullptr) return reply(R"({"code":"0x0","message":"","status":"INEXISTENT"})");
+  of_group<get_group_status>(groups, params, std::move(reply));
+}
+
 using BlockHandler = void (*)(const Group&, port::BlockRef, Params&, Reply);
 
 template <BlockHandler Handle>
@@ -102,7 +109,7 @@ constexpr Method<Groups> kMethods[] = {
     {"getPendingTxSize", kNodeStatus, {{kGroup}}, quantity, of_group<get_pending_count>, "Returns the number of transactions in the pool"},
     {"getTotalTransactionCount", kNodeStatus, {{kGroup}}, any, of_group<get_transaction_count>, "Returns the numbers of committed and failed transactions"},
     {"getGroupPeers", kNodeStatus, {{kGroup}}, any, of_group<get_members>, "Lists a group's members, whether they are connected or not"},
-    {"queryGroupStatus", kStatus, {{kGroup}}, any, of_group<get_group_status>, "Returns `RUNNING` for a group that this node serves"},
+    {"queryGroupStatus", kStatus, {{kGroup}}, any, query_group_status, "Returns `RUNNING`, `STOPPED` or `INEXISTENT`"},
     {"getNodeIDList", kNodeStatus, {}, any, get_node_ids, "Lists this node and the connected nodes of all numbered groups"},
     {"getPeers", kNodeStatus, {}, any, get_peers, "Lists the connected nodes and their addresses"},
     {"getNodeInfo", kNodeStatus, {}, any, of_node<get_node_info>, "Returns this node's ID and name"},

@@ -62,7 +62,8 @@ bool is_own_signature(const amop::Message& challenge, BytesView response) {
   return !signer.empty() && challenge.topic.ends_with(signer);
 }
 
-// An SDK also sends its list after changing the keys that may subscribe, so all subscribers are tested again.
+// An SDK also sends its list after changing the keys that may subscribe, so all subscribers are tested again. It
+// sends no verdict if a subscriber ignores the test, so an earlier one must not count.
 void PrivateTopics::subscribe(const std::vector<std::string>& topics, const std::string& nonce) {
   auto subscriptions = std::exchange(subscriptions_, {});
   auto publications = std::exchange(publications_, {});
@@ -71,7 +72,7 @@ void PrivateTopics::subscribe(const std::vector<std::string>& topics, const std:
     if (kChallenges.size() + name.size() + 1 + kIdSize > kTopicBytesMax) continue;
     if (topic.starts_with(kPublishers)) {
       publications_.insert(publications.extract(name));
-      for (auto& [key, subscriber] : publications_[name]) subscriber.needs_test = true;
+      for (auto& [key, subscriber] : publications_[name]) subscriber = {subscriber.announced_at};
     } else if (topic.starts_with(kChallenges)) {
       if (auto kept = subscriptions.extract(name); kept && kept.mapped().topic == topic)
         subscriptions_.insert(std::move(kept));
@@ -147,14 +148,20 @@ std::optional<std::string> PrivateTopics::on_message(const amop::Message& messag
   const bool is_key = key.size() == kIdSize && key.find_first_not_of("0123456789abcdef") == std::string::npos;
   if (publication == publications_.end() || !is_key) return std::nullopt;
   Subscribers& subscribers = publication->second;
-  if (subscribers.size() < kSubscribersMax || subscribers.contains(key)) subscribers[key].announced_at = ticks_;
+  if (subscribers.size() == kSubscribersMax && !subscribers.contains(key)) {
+    const auto unproven = std::ranges::find_if(subscribers, [](const auto& one) { return !one.second.is_accepted; });
+    if (unproven == subscribers.end()) return std::nullopt;
+    subscribers.erase(unproven);
+  }
+  subscribers[key].announced_at = ticks_;
   return std::nullopt;
 }
 
 std::vector<std::string> PrivateTopics::routes_of(std::string_view topic) const {
-  if (!topic.starts_with(kMessages)) return {std::string(topic)};
+  if (plain_topic(topic) == topic) return {std::string(topic)};
   const auto publication = publications_.find(plain_topic(topic));
-  if (publication == publications_.end()) return {};
+  if (publication == publications_.end() || topic.starts_with(kPublishers)) return {};  // Only nodes announce keys.
+  if (is_challenge(topic)) return {std::string(topic)};
   std::multimap<std::uint64_t, std::string_view, std::greater<>> keys;
   for (const auto& [key, subscriber] : publication->second)
     if (subscriber.is_accepted) keys.emplace(subscriber.announced_at, key);

@@ -66,8 +66,21 @@ TEST_F(Fisco2PrivateTopics, MessagesGoOnlyToAcceptedKeys) {
 TEST_F(Fisco2PrivateTopics, ANewListOfTopicsRepeatsTheTests) {
   decide(announce(alice), 0);
   publisher.subscribe({"#!$PushChannel_#!$TopicNeedVerify_plans"}, "");
-  decide(announce(alice), 1);
-  EXPECT_TRUE(publisher.routes_of(kTopic).empty());
+  EXPECT_TRUE(publisher.routes_of(kTopic).empty()) << "a subscriber that ignores the test gets no verdict";
+  decide(announce(alice), 0);
+  EXPECT_EQ(publisher.routes_of(kTopic).size(), 1U);
+}
+
+TEST_F(Fisco2PrivateTopics, UnprovenKeysCannotKeepASubscriberOut) {
+  const std::string announcements = publisher.broker_topics().at(0);
+  EXPECT_TRUE(publisher.routes_of(announcements).empty());
+  EXPECT_TRUE(mallory.topics.routes_of(kOwnTopic).empty());
+  for (int i = 0; i < 300; ++i)
+    EXPECT_FALSE(publisher.on_message({announcements, to_bytes(fmt::format("{:f>32}", i))}));
+  const amop::Message announcement = alice.topics.tick().broadcasts.at(0);
+  EXPECT_FALSE(publisher.on_message(announcement));
+  decide({{"topic", kTopic}, {"nodeId", as_text(announcement.data)}}, 0);
+  EXPECT_EQ(publisher.routes_of(kTopic).size(), 1U);
 }
 
 TEST_F(Fisco2PrivateTopics, AnotherSubscribersSignatureIsOfNoUse) {

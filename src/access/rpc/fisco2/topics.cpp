@@ -79,7 +79,7 @@ Result<void> Topics::subscribe(const std::vector<std::string>& topics) {
   const bool starts = !private_topics_.empty() && !std::exchange(is_ticking_, true);
   lock.unlock();
   TRY(update_broker());
-  if (starts) tick();
+  tick(starts);  // The challenges go out now, because messages are lost until they are passed.
   return {};
 }
 
@@ -91,10 +91,10 @@ Result<void> Topics::update_broker() {
   return fisco::subscribe(broker_, *client_, std::move(topics));
 }
 
-void Topics::tick() {
+void Topics::tick(bool repeats) {
   std::unique_lock lock(mutex_);
-  is_ticking_ = !private_topics_.empty();
-  if (!is_ticking_) return;
+  if (repeats) is_ticking_ = !private_topics_.empty();
+  if (private_topics_.empty()) return;
   PrivateTopics::Output output = private_topics_.tick();
   lock.unlock();
   const auto listener = owner_.lock();
@@ -104,7 +104,7 @@ void Topics::tick() {
   const auto next = [weak = weak_from_this()] {
     if (const auto self = weak.lock()) self->tick();
   };
-  timer_(next, std::chrono::seconds(1));
+  if (repeats) timer_(next, std::chrono::seconds(1));
 }
 
 Result<void> Topics::publish(const Frame& frame, fisco::MessageReply reply) {

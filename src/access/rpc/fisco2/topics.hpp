@@ -28,7 +28,7 @@ class Topics : public std::enable_shared_from_this<Topics> {
   Topics(amop::Broker& broker, Timer timer, std::weak_ptr<const Listener> owner, auth::ClientPtr caller);
   Result<void> update_broker();
   void deliver(std::optional<std::uint64_t> request, const amop::Message& message, amop::Read read);
-  void tick();
+  void tick(bool repeats = true);
 
   amop::Broker& broker_;  // Outlives the server.
   const Timer timer_;
