@@ -50,6 +50,9 @@ async function reachesPrivateContract({ transaction, outcome }, replica) {
   return false;
 }
 
+const kReverted = 22;
+const wordOf = code => ethers.toBeHex(ethers.toTwos(code, 256), 32);
+
 // `applies` receives a comparison of report.mjs whose values differ, and the replica.
 export const kRules = [
   {
@@ -61,5 +64,17 @@ export const kRules = [
     name: 'private built-in contract',
     reason: 'the transaction calls a built-in contract that the operator added, and that 2.x does not ship',
     applies: reachesPrivateContract,
+  },
+  {
+    name: 'unknown function',
+    reason: 'both transactions revert after calling a function that a built-in contract lacks, and Hanse adds an error code',
+    applies: ({ item, expected, actual, transaction, outcome }) => item === 'outputs' && expected === '0x'
+      && transaction.receipt.status === kReverted && outcome.receipt.status === kReverted && [-50190, -50101].map(wordOf).includes(actual),
+  },
+  {
+    name: 'consensus_timeout',
+    reason: 'each node has its own timeout, so Hanse rejects this setting',
+    applies: ({ item, actual, transaction }) => item === 'outputs' && Number(transaction.to) === 0x1000 && actual === wordOf(-51300)
+      && transaction.data.includes(Buffer.from('consensus_timeout').toString('hex')),
   },
 ];
