@@ -9,6 +9,7 @@
 #include "cli/fabric/ca_command.hpp"
 #include "cli/fabric/commands.hpp"
 #include "cli/parser/help_groups.hpp"
+#include "cli/pay/pay_command.hpp"
 #include "cli/privacy/privacy_command.hpp"
 #include "cli/projects/project_commands.hpp"
 #include "cli/reconcile/reconcile_command.hpp"
@@ -49,6 +50,7 @@ void add_all_commands(Commands& commands) {
   add_profile(commands);
   add_account(commands);
   add_payments(commands);
+  add_pay(commands);
   add_outbox(commands);
   add_confidential(commands);
   add_key(commands);

@@ -30,6 +30,7 @@ const kPages = [
   { file: 'docs/develop/quickstart-fabric.md' },
   { file: 'docs/develop/compile.md' },
   { file: 'docs/develop/keys.md' },
+  { file: 'docs/develop/pay-a-file.md' },
 ];
 const kCoveredByCi = new Map([
   ['./dev setup', '.ci/run installs its packages with the same script'],

@@ -18,6 +18,7 @@ constexpr auto kFormatNames =
     std::to_array<std::pair<std::string_view, std::string_view>>({{"csv", "CSV"},
                                                                   {"jsonl", "JSON Lines"},
                                                                   {"fixed", "fixed-width text"},
+                                                                  {"pain", "ISO 20022 pain"},
                                                                   {"xlsx", "Excel workbook"},
                                                                   {"xls", "Excel 97-2003 workbook"},
                                                                   {"ods", "OpenDocument workbook"},

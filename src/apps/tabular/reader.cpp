@@ -38,7 +38,8 @@ std::string_view explain_text_format(std::string_view text) {
   if (head.starts_with("mime-version:") || (is_markup && (head.contains("<html") || head.contains("<table")))) {
     return "an HTML or XML document; open it in a spreadsheet and save it as .xlsx or CSV";
   }
-  if (head.starts_with("<?xml")) return "an XML document, but not camt.053, camt.054 or OFX; convert it to CSV";
+  if (head.starts_with("<?xml"))
+    return "an XML document, but not camt.053, camt.054, pain.001 or OFX; convert it to CSV";
   if (starts_like_json(head, '[', "{[]\"")) return "a JSON array; convert it to one object per line with jq -c '.[]'";
   if (trimmed(text.substr(0, text.find_first_of("\r\n"))) == "{") {
     return "indented JSON; convert it to one object per line with jq -c";
@@ -126,6 +127,9 @@ Result<std::unique_ptr<Reader>> open_reader(const std::string& path, const ReadO
     if (open_statement == nullptr) return fail(Code::not_supported, "cannot read {}: it is a bank statement", name);
     return open_statement(std::move(input), {.format = *format, .encoding = encoding});
   }
+  if (!format && text.starts_with('<') && (text.contains("CstmrCdtTrfInitn") || text.contains("CstmrPmtStsRpt")))
+    format = Format::pain;
+  if (format == Format::pain) return open_pain(std::move(input), encoding);
   if (format == Format::fixed_width) return open_fixed_width(std::move(input), encoding, options.widths);
   if (format != Format::csv) TRY(reject_if_explained(name, explain_text_format(text)));
   if (!format && starts_like_json(text, '{', "\"}")) format = Format::json_lines;

@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// Streams the rows of a business file: CSV, fixed-width text, JSON Lines or a workbook. The content decides the format,
-// and the extension is ignored. The reader does not interpret rows: titles, headers and totals are rows like any other.
+// Streams the rows of a business file: CSV, fixed-width text, JSON Lines, ISO 20022 payments or a workbook. The content
+// decides the format, and the extension is ignored. The reader does not interpret rows: titles, headers and totals are
+// rows like any other.
 #pragma once
 
 #include <cstdint>
@@ -18,7 +19,7 @@ namespace hanse::tabular {
 constexpr std::size_t kColumnCountMax = 16'384;
 
 // csv includes TSV.
-enum class Format : std::uint8_t { csv, json_lines, fixed_width, xlsx, xls, ods, camt, mt940, bai2, ofx };
+enum class Format : std::uint8_t { csv, json_lines, fixed_width, pain, xlsx, xls, ods, camt, mt940, bai2, ofx };
 constexpr bool is_workbook(Format format) { return format >= Format::xlsx && format <= Format::ods; }
 constexpr bool is_statement(Format format) { return format >= Format::camt; }
 

@@ -17,6 +17,13 @@ struct XmlTag {
   bool is_end = false;           // <a/> is a start tag and an end tag.
 };
 
+// Returns an attribute's value as it is written, or an empty string.
+inline std::string_view find_attribute(std::string_view attributes, std::string_view name) {
+  const std::size_t quote = attributes.find_first_of("\"'", attributes.find(name));
+  if (quote == attributes.npos) return {};
+  return attributes.substr(quote + 1, attributes.find(attributes[quote], quote + 1) - quote - 1);
+}
+
 class XmlInput {
  public:
   // The input must outlive this object.

@@ -12,8 +12,8 @@
 #include "client/projects/deployment.hpp"
 #include "client/requests/contract_effects.hpp"
 #include "client/requests/wasm_contract.hpp"
-#include "client/shell/amount.hpp"
 #include "client/shell/contract_names.hpp"
+#include "client/shell/payments.hpp"
 #include "codec/json_writer.hpp"
 #include "protocol/checksum_address.hpp"
 
@@ -122,6 +122,7 @@ void warn_if_no_contract(const client::ContractRequest& request) {
 
 Result<Answer> run_call(client::ContractRequest request) {
   const bool is_read_only = TRY(shell::resolve_names(request, false));
+  TRY(shell::convert_token_amounts(request, print_notice));
   warn_if_no_contract(request);
   if (!is_read_only)
     print_notice("note: `call` only simulates this function; use `send` to change the contract's state");
@@ -131,6 +132,7 @@ Result<Answer> run_call(client::ContractRequest request) {
 Result<Answer> run_send(const client::ContractRequest& options) {
   client::ContractRequest request = TRY(with_value_in_wei(options));
   TRY(shell::resolve_names(request, true));
+  TRY(shell::convert_token_amounts(request, print_notice));
   warn_if_no_contract(request);
   const client::Outcome outcome = TRY(client::contract_send(request));
   const client::TransactionEffects effects = client::query_effects(request, outcome);

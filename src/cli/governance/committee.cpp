@@ -1,16 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
 // The command line of `hanse committee` and `hanse node suspend`.
-#include <unistd.h>
-
 #include <cstdio>
-#include <iostream>
 
 #include "admin/governance/sealer_acts.hpp"
 #include "admin/process/quorum_check.hpp"
 #include "base/hex.hpp"
 #include "base/utc_time.hpp"
 #include "cli/command.hpp"
+#include "cli/confirm.hpp"
 #include "cli/governance/period_options.hpp"
 #include "cli/parser/risks.hpp"
 #include "codec/json_writer.hpp"
@@ -64,16 +62,6 @@ Answer render_committee(const CommitteeState& state) {
   return {text, json.end_array().end_object().take(), kDone, state.verdict};
 }
 
-// Asks only if standard input is a terminal.
-bool confirm_signature(const std::string& text) {
-  if (::isatty(STDIN_FILENO) == 0) return true;
-  print_notice(text);
-  std::fputs("Sign it? [y/N] ", stderr);
-  std::string line;
-  std::getline(std::cin, line);
-  return line.starts_with('y') || line.starts_with('Y');
-}
-
 struct ActCommand {
   Command& app;
   std::shared_ptr<ActRequest> options;
@@ -123,7 +111,10 @@ void add_committee(Commands& commands, Command& node) {
       noun, "sign",
       "use the node keys in DIR to sign another operator's decision to create a committee or suspend a sealer",
       "hanse committee sign /tmp/chain/node2 act.txt",
-      [](const ActRequest& request) { return committee_sign(request, confirm_signature); }, render_act);
+      [](const ActRequest& request) {
+        return committee_sign(request, [](const std::string& text) { return confirm("Sign it?", text); });
+      },
+      render_act);
   signing.app
       .add_option("FILE", signing.options->file, "file created by `committee new --out` or `node suspend --out`")
       ->required();

@@ -28,7 +28,8 @@ std::vector<HelpGroup> help_groups() {
   return {
       {"Get started", {"dev", "new", "contract", "chain", "doctor"}},
       {"Use a chain",
-       {"account", "balance", "transfer", "outbox", "block", "tx", "receipt", "sql", "amop", "shell", "profile"}},
+       {"account", "balance", "transfer", "pay", "outbox", "block", "tx", "receipt", "sql", "amop", "shell",
+        "profile"}},
       {"Proofs and privacy", {"proof", "light", "confidential", "crypto"}},
       {"Run nodes", {"deploy", "node", "site", "rpc", "gateway", "executor", "console", "bench"}},
       {"Govern a network", {"org", "group", "proposal", "committee"}},

@@ -8,6 +8,7 @@
 #include "base/display/name_list.hpp"
 #include "cli/parser/skip_option.hpp"
 #include "codec/json_writer.hpp"
+#include "services/signer/signer_directory.hpp"
 
 namespace hanse::cli {
 namespace {
@@ -46,6 +47,14 @@ std::string state_of(const Examined& node) {
   return has_error(node) ? "not running" : "not running; nothing prevents it from starting";
 }
 
+Examined diagnose_signer(const std::string& folder) {
+  const signer::SignerDiagnosis diagnosis = signer::examine_signer(folder);
+  Examined examined{.name = "signer", .runs = diagnosis.is_running, .unchecked = diagnosis.unchecked};
+  for (const auto& [subject, text, fix] : diagnosis.problems)
+    examined.findings.push_back({true, subject, text, fix, "docs/develop/signer.md"});
+  return examined;
+}
+
 }  // namespace
 
 Answer render_diagnosis(const std::vector<Examined>& nodes) {
@@ -74,7 +83,8 @@ Answer render_diagnosis(const std::vector<Examined>& nodes) {
 
 void add_doctor(Commands& commands) {
   const auto options = std::make_shared<DoctorOptions>();
-  const auto action = [options](Format) {
+  const auto action = [options](Format) -> Result<Answer> {
+    if (signer::is_signer_directory(options->folder)) return render_diagnosis({diagnose_signer(options->folder)});
     return render_with(render_diagnosis, options->is_for_production
                                              ? examine_for_production(options->folder, options->skipped)
                                              : examine_folder(options->folder, options->skipped));
@@ -82,7 +92,7 @@ void add_doctor(Commands& commands) {
   Command& app = commands.add(commands.root(), "doctor",
                               "diagnose problems and suggest fixes; exit with status 0 if no problems are found",
                               "hanse doctor /tmp/chain", action);
-  app.add_option("DIR", options->folder, "chain, node or service directory")->required();
+  app.add_option("DIR", options->folder, "chain, node, service or signer directory")->required();
   app.add_flag("--production", options->is_for_production,
                "also check the items of docs/operate/going-live.md, and fail on any warning");
   std::vector<std::string> names = production_check_names();

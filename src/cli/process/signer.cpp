@@ -40,6 +40,21 @@ Result<Answer> signer_serve(const signer::SignerOptions& options) {
   }));
 }
 
+void add_token_limits(Command& command, signer::SignerOptions& options) {
+  const Option* token =
+      command
+          .add_option("--token", options.token, "allow only transfers and approvals of this token, by address or name")
+          ->check([](const std::string& value) { return value.empty() ? "must not be empty" : ""; });
+  command.add_option("--payees", options.payees, "allowed payees and spenders (default: all)")->needs(token);
+  command.add_option("--amount-max", options.amount_max, "most tokens per transaction, such as \"500.00 EUR\"")
+      ->needs(token);
+  command.add_option("--daily-max", options.daily_max, "most tokens that the account may spend in 24 hours")
+      ->needs(token);
+  command.add_option("--approval-above", options.approval_above, "hold larger transactions for a second caller")
+      ->needs(token);
+  add_node_options(command, options.endpoint);
+}
+
 }  // namespace
 
 void add_signer(Commands& commands) {
@@ -86,6 +101,9 @@ void add_signer(Commands& commands) {
   allowing.add_flag("--reads", options->may_read, "pass the caller's read requests on to the node");
   allowing.add_flag("--allow-missing-ids", options->may_omit_ids,
                     "accept payments with neither an ID nor a nonce, which are made again if a library retries");
+  allowing.add_option("--function", options->functions, "signatures of the functions that it may call (default: all)");
+  allowing.add_flag("--approves", options->is_approver, "let it approve other callers' payments, and make none");
+  add_token_limits(allowing, *options);
 }
 
 }  // namespace hanse::cli

@@ -7,6 +7,7 @@
 #include <filesystem>
 
 #include "apps/export/service/reconcile_ledger.hpp"
+#include "apps/pay/result_rules.hpp"
 #include "apps/reconcile/preview.hpp"
 #include "apps/reconcile/reconcile.hpp"
 #include "apps/reconcile/report/report_file.hpp"
@@ -56,12 +57,19 @@ Result<reconcile::ProofWriter> make_proof_writer(const reconcile::LedgerDescript
   };
 }
 
-Result<Answer> run_reconcile(const ReconcileOptions& options) {
+Result<Answer> run_reconcile(ReconcileOptions options) {
   if (!options.preview_file.empty()) return preview_business_file(options);
+  std::optional<pay::ResultRules> derived;
+  if (pay::is_result_file(options.rules_file)) {
+    options.files.insert(options.files.begin(), std::exchange(options.rules_file, ""));
+    derived = TRY(pay::derive_rules(options.files, {options.node.url, options.node.group, options.node.credentials}));
+  }
   // The parser cannot require the two arguments, because --preview and --tables work without them.
   if (!options.lists_tables && options.files.empty())
-    return usage_error("hanse reconcile", "RULES and FILE are required, except with --preview or --tables");
-  const std::string text = options.rules_file.empty() ? "" : TRY(read_small_file(options.rules_file));
+    return usage_error("hanse reconcile",
+                       "RULES and FILE are required, except with --preview, --tables or a result of `hanse pay`");
+  std::string text = options.rules_file.empty() ? "" : TRY(read_small_file(options.rules_file));
+  if (derived) text = derived->text;
   auto config = TRY(ConfigFile::parse(text, options.rules_file));
   const std::string directory = std::filesystem::path(options.rules_file).parent_path();
   auto rules = TRY(reconcile::read_rules(config, directory));
@@ -70,6 +78,11 @@ Result<Answer> run_reconcile(const ReconcileOptions& options) {
   if (options.lists_tables) return Answer{reconcile::to_text(ledger->tables()), reconcile::to_json(ledger->tables())};
 
   reconcile::Request request = options.request;
+  if (derived && request.from.empty() && request.to.empty() && !request.from_block && !request.to_block) {
+    request.from_block = derived->first_block;
+    request.to_block = derived->last_block;
+    std::move(*derived).select_transactions(rules);
+  }
   request.file = options.files.front();
   request.more_files.assign(options.files.begin() + 1, options.files.end());
   request.rules_sha256 = reconcile::sha256_of_text(text);
@@ -116,9 +129,11 @@ void add_reconcile(Commands& commands) {
       "compare a file of business records with the ledger; exit with status 3 if they differ or may differ",
       "hanse reconcile rules.ini january.csv --from 2026-01-01 --to 2026-01-31 --report january.html\n"
       "  hanse reconcile rules.ini statements/*.xml\n"
+      "  hanse reconcile payroll.result.csv\n"
       "  hanse reconcile --preview january.csv",
       [=](Format) { return run_reconcile(*options); });
-  Option* rules = command.add_option("RULES", options->rules_file, "rules file");
+  Option* rules =
+      command.add_option("RULES", options->rules_file, "rules file, or a result of `hanse pay`, which needs none");
   Option* file = command.add_option(
       "FILE", options->files,
       "bank statements (camt, MT940, BAI2, OFX), tables (CSV, fixed width, workbooks, JSON Lines) or ZIP archives");
@@ -138,6 +153,8 @@ void add_reconcile(Commands& commands) {
       ->excludes(file)
       ->excludes(preview);
   add_business_file_options(command, *options);
+  command.add_option("--rpc", options->node.url, "node URL, instead of the one in the rules");
+  command.add_option("--group", options->node.group, "group to read through the FISCO BCOS API");
   add_credential_options(command, options->node.credentials);
 }
 

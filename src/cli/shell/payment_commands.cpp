@@ -12,7 +12,7 @@ namespace {
 
 struct PaymentOptions {
   shell::Profile profile;
-  std::string account, amount, token, id;
+  std::string account, amount, token, id, reference;
 };
 
 // Adds the amount to an open JSON object, and returns it as text.
@@ -20,7 +20,7 @@ std::string write_amount(JsonWriter& json, const shell::Balance& balance) {
   const auto& [symbol, decimals] = balance.currency;
   const std::string amount = shell::format_amount(balance.amount, decimals);
   json.key("amount").text(amount).key("symbol").text(symbol).key("base_units").text(balance.amount.to_decimal());
-  return symbol.empty() ? amount : fmt::format("{} {:.40}", amount, printable(symbol));
+  return shell::format_tokens(balance.amount, balance.currency);
 }
 
 Result<Answer> show_balance(const PaymentOptions& options) {
@@ -33,8 +33,8 @@ Result<Answer> show_balance(const PaymentOptions& options) {
 }
 
 Result<Answer> run_transfer(const PaymentOptions& options) {
-  const auto [sent, outcome] =
-      TRY(shell::send_payment(options.profile, options.account, options.amount, options.token, options.id));
+  const auto [sent, outcome] = TRY(shell::send_payment(options.profile, options.account, options.amount, options.token,
+                                                       options.id, options.reference));
   if (outcome.is_repeat) print_notice(kRepeatNotice);
   JsonWriter json;
   const std::string amount = write_amount(json.begin_object().key("to").hex(sent.account), sent);
@@ -68,6 +68,8 @@ void add_payments(Commands& commands) {
     add_account_options(*app, options->profile.from, options->profile.accounts)->required(app == &transfer);
     add_endpoint_options(*app, options->profile.endpoint);
   }
+  transfer.add_option("--reference", options->reference, "public payment reference, for a regulated token")
+      ->needs(transfer.get_option("--token"));
 }
 
 }  // namespace hanse::cli

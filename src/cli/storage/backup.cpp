@@ -8,6 +8,7 @@
 #include "cli/progress/progress_bar.hpp"
 #include "codec/json_writer.hpp"
 #include "server/backup/backup_schedule.hpp"
+#include "services/signer/signer_directory.hpp"
 
 namespace hanse::cli {
 namespace {
@@ -63,8 +64,25 @@ Answer render_backup(const node::BackedUp& all, std::string_view folder, std::st
   return answer;
 }
 
+Result<Answer> run_signer_backup(const std::string& folder, const std::string& to) {
+  Answer answer{fmt::format("backed up the signer to {}\n", to)};
+  JsonWriter json;
+  json.begin_object().key("left_out").begin_array();
+  for (const std::string& name : TRY(signer::back_up_signer(folder, to))) {
+    answer.text += fmt::format("{} is not in the backup; keep a copy elsewhere\n", name);
+    json.text(name);
+  }
+  answer.json = json.end_array().end_object().take();
+  answer.verdict = Verdict();
+  return answer;
+}
+
 Result<Answer> run_backup(const std::string& node_folder, const std::string& to, std::optional<std::uint32_t> keep,
                           BackupOptions options, Format format) {
+  if (signer::is_signer_directory(node_folder)) {
+    if (keep || options.with_keys) return fail(Code::bad_request, "--keep and --with-keys do not apply to a signer");
+    return run_signer_backup(node_folder, to);
+  }
   options.is_scheduled = TRY(node::attach_to_schedule());
   ProgressBar bar(format);
   options.on_progress = bar.on_progress();
@@ -130,7 +148,7 @@ void add_backup(Commands& commands) {
                    "hanse backup /tmp/chain/node0 /mnt/backups/node0-monday", [options](Format format) {
                      return run_backup(options->node, options->backup, options->keep, options->written, format);
                    });
-  backup.add_option("DIR", options->node, "node directory")->required();
+  backup.add_option("DIR", options->node, "node or signer directory")->required();
   backup.add_option("TO", options->backup, "new or empty directory on another disk")->required();
   backup
       .add_option("--keep", options->keep,

@@ -169,20 +169,11 @@ Result<KeyPair> Token::load_signer() const {
 
 Result<std::uint64_t> Token::parse_amount(std::string_view text) const {
   const U256 amount = TRY(shell::parse_tokens(text, currency_));
-  // Many people write a thousand as 1.000, so surplus decimal places are rejected even if they are zeros.
-  const std::string_view fraction = text.contains('.') ? text.substr(text.find('.') + 1) : "";
-  if (std::min(fraction.find_first_not_of("0123456789"), fraction.size()) > currency_.decimals)
-    return fail(Code::bad_request,
-                "the token has only {} decimal places; write the amount without thousands separators",
-                currency_.decimals);
   if (amount.fits_u64()) return amount.limbs[0];
   return fail(Code::bad_request, "a confidential amount can be at most {}", format_amount(UINT64_MAX));
 }
 
-std::string Token::format_amount(const U256& amount) const {
-  const std::string number = shell::format_amount(amount, currency_.decimals);
-  return currency_.symbol.empty() ? number : fmt::format("{} {:.40}", number, printable(currency_.symbol));
-}
+std::string Token::format_amount(const U256& amount) const { return shell::format_tokens(amount, currency_); }
 
 Result<Bytes> Token::call(std::string_view signature, Arguments arguments) {
   return call_contract(address_, signature, arguments);

@@ -368,7 +368,7 @@ Result<void> Outbox::sign_drafts(OpenPayments& open, std::vector<Sending>& sendi
     } else if (signatures[i] || hash.error().code == Code::bad_request) {
       if (Payment* payment = open.change(drafts[i].id)) payment->is_cancelling = false;
       open.set_aside(drafts[i].id, {hash.error().code, hash.error().text});
-    } else {
+    } else if (hash.error().code != Code::rate_limited) {  // That only defers the payment.
       return pass(hash);
     }
   }

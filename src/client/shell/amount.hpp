@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
 // Converts between amounts as people write them and the integers that a ledger stores. Nothing is ever rounded.
+// The console has the same rules for tokens, and both must pass the cases in tests/console/amounts.json.
 #pragma once
 
 #include <string>
@@ -24,5 +25,7 @@ Result<U256> parse_coins(std::string_view text);
 Result<U256> parse_tokens(std::string_view text, const Currency& token);
 
 std::string format_amount(const U256& amount, unsigned decimals);  // Omits trailing zeros after the point.
+// Returns text for people, such as "12.50 EUR".
+std::string format_tokens(const U256& amount, const Currency& token);
 
 }  // namespace hanse::shell

@@ -4,7 +4,9 @@
 
 #include "access/sdk/client.hpp"
 #include "base/hex.hpp"
+#include "base/lower_case.hpp"
 #include "client/requests/abi_text.hpp"
+#include "client/requests/argument_syntax.hpp"
 #include "client/requests/built_in_calls.hpp"
 #include "client/shell/address_book.hpp"
 #include "client/shell/contract_names.hpp"
@@ -26,29 +28,12 @@ Result<std::string> call_for_value(const Profile& profile, const std::string& co
   return output.values.front();
 }
 
-struct TokenContract {
-  std::string address;
-  Currency currency{"ether", kEtherDecimals};
-};
-
 // The symbol is optional, and some early tokens return bytes32 instead of a string.
 std::string query_symbol(const Profile& profile, const std::string& contract) {
   if (const auto text = call_for_value(profile, contract, "symbol()(string)")) return *text;
   const std::string word = call_for_value(profile, contract, "symbol()(bytes32)").value_or("");
   const Bytes bytes = from_hex(word).value_or(Bytes());
   return {bytes.begin(), std::ranges::find(bytes, 0)};
-}
-
-// Guessing the decimals could send the wrong amount, so they are required although ERC-20 makes them optional.
-Result<TokenContract> find_token(const Profile& profile, const std::string& token) {
-  if (token.empty()) return TokenContract();
-  const std::string address = to_hex0x(TRY(resolve_account(profile, token)));
-  const auto decimals = call_for_value(profile, address, "decimals()(uint8)");
-  const auto count = number_in(decimals.value_or(""), 0, 255);
-  if (!count)
-    return fail(Code::bad_request, "{} is not an ERC-20 token with decimals(): {}", token,
-                decimals ? *decimals : decimals.error().text);
-  return TokenContract{address, {query_symbol(profile, address), static_cast<unsigned>(*count)}};
 }
 
 Result<U256> query_coins(const Profile& profile, GroupClient& group, const Address& account) {
@@ -65,6 +50,18 @@ Result<U256> query_coins(const Profile& profile, GroupClient& group, const Addre
 
 }  // namespace
 
+// Guessing the decimals could send the wrong amount, so they are required although ERC-20 makes them optional.
+Result<TokenContract> find_token(const Profile& profile, const std::string& token) {
+  if (token.empty()) return TokenContract();
+  const std::string address = to_hex0x(TRY(resolve_account(profile, token)));
+  const auto decimals = call_for_value(profile, address, "decimals()(uint8)");
+  const auto count = number_in(decimals.value_or(""), 0, 255);
+  if (!count)
+    return fail(Code::bad_request, "{} is not an ERC-20 token with decimals(): {}", token,
+                decimals ? *decimals : decimals.error().text);
+  return TokenContract{address, {query_symbol(profile, address), static_cast<unsigned>(*count)}};
+}
+
 Result<Balance> query_balance(const Profile& profile, const std::string& account, const std::string& token) {
   const auto group = TRY(client::connect(profile.endpoint));
   const Address address = TRY(resolve_account(profile, account));
@@ -79,7 +76,7 @@ Result<Balance> query_balance(const Profile& profile, const std::string& account
 }
 
 Result<Payment> send_payment(const Profile& profile, const std::string& to, const std::string& amount,
-                             const std::string& token, const std::string& id) {
+                             const std::string& token, const std::string& id, const std::string& reference) {
   TRY(client::connect(profile.endpoint));  // It explains a wrong URL or port.
   const Address recipient = TRY(resolve_account(profile, to));
   const auto [contract, currency] = TRY(find_token(profile, token));
@@ -95,6 +92,10 @@ Result<Payment> send_payment(const Profile& profile, const std::string& to, cons
     request.address = contract;
     request.function = "transfer(address,uint256)";
     request.arguments = {to_hex0x(recipient), value.to_decimal()};
+    if (!reference.empty()) {
+      request.function = "transferWithReference(address,uint256,string)";
+      request.arguments.push_back(reference);
+    }
     request.checks_code = true;  // This also fetches the return value.
   }
   client::Outcome outcome = TRY(client::contract_send(request));
@@ -107,6 +108,24 @@ Result<Payment> send_payment(const Profile& profile, const std::string& to, cons
     return fail(Code::execution_failed, "transaction {} was executed, but the node shows no Transfer event for it",
                 outcome.transaction_hash);
   return Payment{{recipient, value, currency}, std::move(outcome)};
+}
+
+Result<void> convert_token_amounts(client::ContractRequest& request, const Notify& notify) {
+  const auto inputs = client::parse_signature(request.function).value_or(client::AbiFunction()).inputs;
+  for (std::size_t i = 0; i < std::min(inputs.size(), request.arguments.size()); ++i) {
+    std::string& text = request.arguments[i];
+    const auto integer = client::parse_magnitude(text);
+    const std::string lower = in_lower_case(text);
+    const bool is_ether = lower.ends_with("ether") || lower.ends_with("eth");
+    const bool has_unit = lower.find_first_not_of("0123456789.,_+- ") != lower.npos;
+    if (inputs[i].kind != client::AbiType::Kind::uint || !has_unit || (integer && !is_ether)) continue;
+    const auto token = find_token({request.endpoint, "", request.accounts}, request.address);
+    if (!token || (integer && token->currency.decimals == kEtherDecimals)) continue;
+    const U256 amount = TRY(parse_tokens(text, token->currency));
+    text = amount.to_decimal();
+    notify(fmt::format("note: {} is sent as {}", format_tokens(amount, token->currency), text));
+  }
+  return {};
 }
 
 }  // namespace hanse::shell

@@ -4,6 +4,7 @@
 // anything that find_account() accepts. `token` is a contract's address or name, or empty for the native coin.
 #pragma once
 
+#include "client/requests/contract_calls.hpp"
 #include "client/shell/amount.hpp"
 #include "client/shell/profile.hpp"
 
@@ -15,6 +16,14 @@ struct Balance {
   Currency currency;  // The symbol is a contract's text, so it must be escaped for display.
 };
 
+struct TokenContract {
+  std::string address;
+  Currency currency{"ether", kEtherDecimals};
+};
+
+// Errors: bad_request, if the contract has no decimals().
+Result<TokenContract> find_token(const Profile& profile, const std::string& token);
+
 Result<Balance> query_balance(const Profile& profile, const std::string& account, const std::string& token);
 
 struct Payment {
@@ -22,9 +31,13 @@ struct Payment {
   client::Outcome outcome;
 };
 
-// Sends from the profile's account and waits for the block. `id` may be empty. Errors: bad_request, execution_failed
-// (also if the token returns false), and those of contract_send().
+// Sends from the profile's account and waits for the block. `id` and `reference` may be empty. Errors: bad_request,
+// execution_failed (also if the token returns false), and those of contract_send().
 Result<Payment> send_payment(const Profile& profile, const std::string& to, const std::string& amount,
-                             const std::string& token, const std::string& id);
+                             const std::string& token, const std::string& id, const std::string& reference);
+
+// If the request calls a token, converts each argument such as "12.50 EUR" to base units, and reports the result.
+// Errors: bad_request, also for an amount in ether unless the token has as many decimals.
+Result<void> convert_token_amounts(client::ContractRequest& request, const Notify& notify);
 
 }  // namespace hanse::shell

@@ -2,10 +2,14 @@
 // Copyright the Hanse authors
 #include <gtest/gtest.h>
 
+#include <fstream>
+#include <nlohmann/json.hpp>
+
 #include "client/shell/amount.hpp"
 #include "client/shell/command_line.hpp"
 #include "client/shell/contract_names.hpp"
 #include "client/shell/sql_parser.hpp"
+#include "testing/source_dir.hpp"
 
 namespace hanse::shell {
 namespace {
@@ -25,10 +29,8 @@ TEST(Amounts, AreScaledByTheirUnit) {
                             {"5wei", "5"},
                             {"1.5 Gwei", "1500000000"},
                             {" .25ETHER\r\n", "250000000000000000"},
-                            {"0.000000000000000001000eth", "1"}};
+                            {"0.000000000000000001eth", "1"}};
   for (const auto& [text, wei] : cases) EXPECT_EQ(parse_coins(text).value().to_decimal(), wei) << text;
-  EXPECT_EQ(parse_tokens("12.5 pts", {"PTS", 2}).value(), U256(1250));
-  EXPECT_EQ(parse_tokens("12", {"PTS", 2}).value(), U256(1200));
 }
 
 TEST(Amounts, AreNeverRoundedOrGuessed) {
@@ -39,6 +41,21 @@ TEST(Amounts, AreNeverRoundedOrGuessed) {
   for (const TextPair& one : cases) expect_error(parse_coins(one.first), one);
   expect_error(parse_coins(std::string(60, '9') + "ether"), {"too large", "256 bits"});
   expect_error(parse_tokens("1ether", {"PTS", 18}), {"another unit", "PTS"});
+}
+
+TEST(Amounts, OfTokensFollowTheTableThatTheConsolePassesToo) {
+  const auto cases = nlohmann::json::parse(std::ifstream(std::string(kSourceDir) + "/tests/console/amounts.json"));
+  const auto token_of = [](const nlohmann::json& one) { return Currency{one["symbol"], one["decimals"]}; };
+  for (const auto& one : cases["parse"]) {
+    const auto amount = parse_tokens(one["text"].get<std::string>(), token_of(one));
+    ASSERT_EQ(amount ? amount->to_decimal() : "", one.value("units", "")) << one;
+    if (one.contains("readings"))
+      EXPECT_TRUE(amount.error().text.contains(one["readings"][0].get<std::string>() + " or " +
+                                               one["readings"][1].get<std::string>()))
+          << one;
+  }
+  for (const auto& one : cases["format"])
+    EXPECT_EQ(format_tokens(U256::from_decimal(one["units"].get<std::string>()).value(), token_of(one)), one["text"]);
 }
 
 TEST(Amounts, AreFormattedExactly) {

@@ -5,7 +5,7 @@
 #include "base/hex.hpp"
 #include "base/text_encoding.hpp"
 #include "client/outbox/responses.hpp"
-#include "client/requests/contract_code.hpp"
+#include "client/requests/token_errors.hpp"
 
 namespace hanse::signer {
 namespace {
@@ -14,17 +14,6 @@ using Kind = SenderRequest::Kind;
 using outbox::State;
 
 constexpr int kReverted = 3, kRefused = -32000, kOutcomeUnknown = -32002, kNeverExecuted = -32003, kKeyReused = -32004;
-
-// The errors of ERC-6093 and of the contract library's tokens, since the signer knows no ABI.
-constexpr std::string_view kTokenErrors = R"(
-error ERC20InsufficientBalance(address sender, uint256 balance, uint256 needed)
-error ERC20InsufficientAllowance(address spender, uint256 allowance, uint256 needed)
-error ERC20InvalidSender(address sender)
-error ERC20InvalidReceiver(address receiver)
-error AccountFrozen(address account)
-error NotAdmitted(address account)
-error EnforcedPause()
-)";
 
 std::string read_id(std::string_view text, rpc::Params& params) {
   const auto id = parse_payment_id(text);
@@ -63,8 +52,10 @@ PaymentRequest read_transaction(const Caller& caller, TransactionKind kind,
   const GivenId given = read_payment_id(header_key, params);
 
   const port::CallContract& call = param.call;
-  const auto allowed = check_rights(caller, {.kind = kind, .sender = call.from, .to = call.to, .value = call.value});
-  if (!allowed) params.refuse(allowed.error().text, kRefused);
+  const Transaction tx{.kind = kind, .sender = call.from, .to = call.to, .value = call.value, .input = call.input};
+  if (const auto allowed = check_rights(caller, tx); !allowed) params.refuse(allowed.error().text, kRefused);
+  if (caller.must_send_through_signer() && (param.nonce || !given.id))
+    params.refuse("invalid params: a caller with a daily limit or approvals needs idempotencyKey, and no nonce");
   if (!given.id && !param.nonce && !caller.may_omit_ids)
     params.refuse(
         "invalid params: add idempotencyKey or a nonce, because a library that retries would pay twice; see "
@@ -81,16 +72,7 @@ PaymentRequest read_transaction(const Caller& caller, TransactionKind kind,
   payment.id = given.id      ? *given.id
                : param.nonce ? fmt::format("nonce-{}-{:.16}", *param.nonce, to_hex(payment.digest))
                              : outbox::random_id();
-  return {call.from, {Kind::send, std::move(payment)}};
-}
-
-// Names a custom error in the reason.
-outbox::Payment with_error_name(outbox::Payment payment) {
-  if (!payment.failure || payment.failure->code != Code::execution_reverted) return payment;
-  const Bytes output = from_hex(outbox::read_text(payment.failure->data, "").value_or("")).value_or(Bytes());
-  if (const auto name = client::describe_custom_error(kTokenErrors, output))
-    payment.failure->text = "execution reverted: " + *name;
-  return payment;
+  return {call.from, {.payment = std::move(payment), .needs_approval = needs_approval(caller, tx)}};
 }
 
 }  // namespace
@@ -121,27 +103,46 @@ GivenId read_payment_id(const std::optional<std::string>& header_key, rpc::Param
 }
 
 bool is_payment_method(std::string_view method) {
-  return method == "eth_sendTransaction" || method == "hanse_getPayment" || method == "hanse_cancelPayment";
+  return method == "eth_sendTransaction" || method == "hanse_getPayment" || method == "hanse_cancelPayment" ||
+         method == "hanse_approvePayment" || method == "hanse_listPayments";
 }
 
 PaymentRequest read_payment_request(const Caller& caller, TransactionKind kind, std::string_view method,
                                     const std::optional<std::string>& header_key, rpc::Params& params) {
-  PaymentRequest read;
-  if (method == "eth_sendTransaction") {
-    read = read_transaction(caller, kind, header_key, params);
-  } else {
-    read.account = params.address(0, "account");
-    read.request.kind = method == "hanse_getPayment" ? Kind::get : Kind::cancel;
-    read.request.payment = {.id = read_id(params.text(1, "idempotency key"), params), .caller = caller.name};
-    read.request.may_cancel_any = caller.is_unlimited;
-    if (std::ranges::count(caller.accounts, read.account) == 0)
-      params.refuse(fmt::format("{} is not allowed to sign as {}", caller.name, to_hex0x(read.account)), kRefused);
+  if (method == "eth_sendTransaction") return read_transaction(caller, kind, header_key, params);
+  PaymentRequest read{params.address(0, "account"), {.kind = Kind::list, .may_cancel_any = caller.is_unlimited}};
+  if (std::ranges::count(caller.accounts, read.account) == 0)
+    params.refuse(fmt::format("{} is not allowed to sign as {}", caller.name, to_hex0x(read.account)), kRefused);
+  if (method == "hanse_listPayments") return read;
+  read.request.kind = method == "hanse_getPayment" ? Kind::get : Kind::cancel;
+  read.request.payment = {.id = read_id(params.text(1, "idempotency key"), params), .caller = caller.name};
+  if (method == "hanse_approvePayment") {
+    if (!caller.is_approver) params.refuse(fmt::format("{} may not approve payments", caller.name), kRefused);
+    read.request.kind = Kind::approve;
+    read.request.payment.digest = params.hash(2, "digest");
   }
   return read;
 }
 
+std::string render_payments(const Caller& caller, std::span<const outbox::Payment> held,
+                            std::span<const outbox::Payment> pending) {
+  JsonWriter json;
+  json.begin_array();
+  for (const auto& [status, payments] : {std::pair("awaiting_approval", held), std::pair("pending", pending)}) {
+    for (const outbox::Payment& one : payments) {
+      if (one.caller != caller.name && !caller.is_approver && !caller.is_unlimited) continue;
+      json.begin_object().key("id").text(one.id).key("status").text(status).key("caller").text(one.caller);
+      json.key("digest").hex(one.digest).key("value").quantity(one.call.value).key("data").hex(one.call.input);
+      one.call.to ? json.key("to").hex(*one.call.to) : json.key("to").null();
+      write_token_payments(json, one.call.input);
+      json.end_object();
+    }
+  }
+  return json.end_array().take();
+}
+
 rpc::Outcome render_payment(Kind kind, const Result<void>& result, const outbox::Payment& outcome) {
-  const outbox::Payment payment = with_error_name(outcome);
+  const outbox::Payment payment = client::with_token_error_name(outcome);
   const auto refuse = [&](int code, const std::string& text) {
     const bool is_known = payment.state != State::pending || !payment.digest.is_zero();
     const std::string hash = payment.transaction ? ", transaction " + to_hex0x(*payment.transaction) : "";
@@ -151,6 +152,7 @@ rpc::Outcome render_payment(Kind kind, const Result<void>& result, const outbox:
   if (!result) {
     const Error& error = result.error();
     if (error.code == Code::not_found) return "null";
+    if (error.rpc_code == kNeedsApproval) return refuse(kNeedsApproval, error.text);
     if (error.code == Code::refused) return rpc::refuse(kRefused, error.text);
     if (error.code == Code::in_use) return refuse(kKeyReused, error.text);
     return refuse(

@@ -29,6 +29,9 @@ GivenId read_payment_id(const std::optional<std::string>& header_key, rpc::Param
 PaymentRequest read_payment_request(const Caller& caller, TransactionKind kind, std::string_view method,
                                     const std::optional<std::string>& header_key, rpc::Params& params);
 
+// Lists a caller's own payments, or all of them for an approver or an unlimited caller.
+std::string render_payments(const Caller& caller, std::span<const outbox::Payment> held,
+                            std::span<const outbox::Payment> pending);
 rpc::Outcome render_payment(SenderRequest::Kind kind, const Result<void>& result, const outbox::Payment& outcome);
 
 // Returns true for a node's methods that change nothing, and therefore pass through to it.

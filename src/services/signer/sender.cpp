@@ -14,7 +14,7 @@ using outbox::State;
 
 constexpr std::chrono::seconds kReplyWithin{30}, kBlockedAfter{5};
 constexpr std::chrono::milliseconds kPauseMin{10}, kPauseMax{500}, kIdlePause{5'000};
-constexpr std::size_t kQueueBytesMax = 64U << 20;
+constexpr std::size_t kQueueBytesMax = 64U << 20, kHeldCountMax = 1'000;
 
 std::size_t bytes_of(const Payment& payment) { return payment.call.input.size() + payment.call.abi.size(); }
 
@@ -22,8 +22,9 @@ void raise_to(Counter& counter, std::uint64_t value) { counter.add(value - count
 
 }  // namespace
 
-Sender::Sender(outbox::Options options, std::size_t queue_count_max, Registry& metrics, NodeReader& reader)
+Sender::Sender(outbox::Options options, Sign sign, std::size_t queue_count_max, Registry& metrics, NodeReader& reader)
     : options_(std::move(options)),
+      sign_(std::move(sign)),
       queue_count_max_(queue_count_max),
       metrics_(metrics),
       reader_(reader),
@@ -91,7 +92,11 @@ void Sender::run(const std::stop_token& stop) {
 
 Result<bool> Sender::run_round(std::list<Waiting>& arrived) {
   if (!outbox_) {
-    auto opened = TRY(outbox::Outbox::open(options_));
+    outbox::Options options = options_;
+    options.sign = [this](std::span<const outbox::Draft> drafts) {
+      return sign_(drafts, outbox_ ? outbox_->node_index() : 0);
+    };
+    auto opened = TRY(outbox::Outbox::open(std::move(options)));
     TRY(opened.check_can_keep_ids());
     outbox_.emplace(std::move(opened));
   }
@@ -128,7 +133,8 @@ Result<bool> Sender::queue_or_answer(Waiting& one, const Result<outbox::Added>* 
     if (*added) request.reply(check_content((*added)->payment, one.content), (*added)->payment);
     else request.reply(pass(*added), given);
   } else if (request.kind == Kind::get) {
-    const outbox::Lookup found = lookup_error ? std::unexpected(*lookup_error) : outbox_->find(given.id);
+    outbox::Lookup found = lookup_error ? std::unexpected(*lookup_error) : outbox_->find(given.id);
+    if (found && !*found && std::ranges::count(held_, given.id, &Payment::id) > 0) found = Payment{.id = given.id};
     if (!found) lookup_error = Error{Code::timeout, found.error().text};
     if (!found) request.reply(std::unexpected(*lookup_error), given);
     else if (const std::optional<Payment>& payment = *found) request.reply({}, *payment);
@@ -138,14 +144,64 @@ Result<bool> Sender::queue_or_answer(Waiting& one, const Result<outbox::Added>* 
     const bool may_cancel = request.may_cancel_any || known.caller == given.caller || is_final(known.state);
     const Result<void> cancelling = may_cancel ? outbox_->cancel(given.id, given.caller)
                                                : fail(Code::refused, "the payment belongs to another caller");
+    if (cancelling) std::erase_if(held_, [&](const Payment& held) { return held.id == given.id; });
     if (cancelling) return true;
     request.reply(cancelling, known);
   }
   return false;
 }
 
+// Always fails, with the caller's reply.
+Result<void> Sender::hold(const Payment& payment) {
+  const auto held = std::ranges::find(held_, payment.id, &Payment::id);
+  if (held != held_.end() && held->digest != payment.digest)
+    return fail(Code::in_use, "the ID {} is in use for another payment", payment.id);
+  if (held == held_.end()) {
+    std::size_t bytes = bytes_of(payment);
+    for (const Payment& one : held_) bytes += bytes_of(one);
+    if (held_.size() == kHeldCountMax || bytes > kQueueBytesMax)
+      return fail(Code::refused, "too many payments wait for an approval");
+    held_.push_back(payment);
+  }
+  return std::unexpected(Error{
+      .code = Code::refused, .text = "the payment waits for a second caller's approval", .rpc_code = kNeedsApproval});
+}
+
+// Replies and returns true, unless the request can go on. An approval goes on as the payment that it releases.
+bool Sender::apply_approvals(Waiting& one) {
+  SenderRequest& request = one.request;
+  Payment& given = request.payment;
+  if (request.kind == Kind::list) {
+    request.list(held_, outbox_->store().open_payments().all());
+    return true;
+  }
+  if (request.kind == Kind::approve) {
+    const auto held = std::ranges::find(held_, given.id, &Payment::id);
+    if (held == held_.end() || held->digest != given.digest || held->caller == given.caller) {
+      request.reply(fail(Code::refused, "no other caller's payment with this ID and digest waits for an approval"),
+                    given);
+      return true;
+    }
+    given = std::move(*held);
+    held_.erase(held);
+    request.kind = Kind::send;
+  }
+  if (!request.needs_approval) return false;
+  // A payment that has been approved is only reported, because queueing it again would need no approval.
+  const outbox::Lookup found = outbox_->find(given.id);
+  const Payment known = found.value_or(std::nullopt).value_or(Payment{.state = State::not_sent});
+  if (!found) request.reply(fail(Code::timeout, "{}", found.error().text), given);
+  else if (known.state == State::not_sent) request.reply(hold(given), given);
+  else if (!is_final(known.state)) request.reply(fail(Code::timeout, "{}", outbox_->explain_wait(known)), known);
+  else if (known.content.is_zero() && !known.digest.is_zero() && known.digest != given.digest)
+    request.reply(fail(Code::in_use, "the ID {} was already used for another payment", given.id), known);
+  else request.reply(check_content(known, outbox::content_of(Suite::standard, given.call)), known);
+  return true;
+}
+
 // Moves the requests that need an outcome to `waiting_`, and answers the others.
 Result<void> Sender::store(std::list<Waiting>& arrived) {
+  arrived.remove_if([this](Waiting& one) { return apply_approvals(one); });
   std::vector<Payment> payments;
   for (Waiting& one : arrived)
     if (Payment& payment = one.request.payment; one.request.kind == Kind::send)

@@ -15,8 +15,10 @@
 
 namespace hanse::signer {
 
+constexpr int kNeedsApproval = -32010;  // The Error::rpc_code of a reply to a payment that is held.
+
 struct SenderRequest {
-  enum class Kind : std::uint8_t { send, get, cancel };
+  enum class Kind : std::uint8_t { send, get, cancel, approve, list };
   // Receives the payment once it has left the queue, or its current state after a `get`; or else an error.
   // in_use: the ID has other content. not_found: a `get` of an unknown ID. refused: nothing was stored. timeout: the
   // outcome is unknown.
@@ -25,12 +27,18 @@ struct SenderRequest {
   Kind kind = Kind::send;
   outbox::Payment payment;
   bool may_cancel_any = false;  // Otherwise a caller can cancel only its own payments.
+  bool needs_approval = false;
   Reply reply;
+  // For `list`. If it is called, `reply` is not.
+  std::move_only_function<void(std::span<const outbox::Payment> held, std::span<const outbox::Payment> pending)> list;
 };
 
 class Sender {
  public:
-  Sender(outbox::Options options, std::size_t queue_count_max, Registry& metrics, NodeReader& reader);
+  // It is like outbox::Sign, and also gets the index of the node in use. It runs on the sender's thread.
+  using Sign = std::function<std::vector<Result<Bytes>>(std::span<const outbox::Draft>, std::size_t node_index)>;
+
+  Sender(outbox::Options options, Sign sign, std::size_t queue_count_max, Registry& metrics, NodeReader& reader);
   // Replies to every request that it still has.
   ~Sender();
 
@@ -49,6 +57,8 @@ class Sender {
   void run(const std::stop_token& stop);
   // Returns true if there was progress.
   Result<bool> run_round(std::list<Waiting>& arrived);
+  bool apply_approvals(Waiting& one);
+  Result<void> hold(const outbox::Payment& payment);
   Result<void> store(std::list<Waiting>& arrived);
   Result<bool> queue_or_answer(Waiting& one, const Result<outbox::Added>* added, std::optional<Error>& lookup_error);
   void reply_to_finished();
@@ -56,6 +66,7 @@ class Sender {
   void report(const std::string& problem);
 
   const outbox::Options options_;
+  const Sign sign_;
   const std::size_t queue_count_max_;
   Registry& metrics_;
   NodeReader& reader_;
@@ -69,6 +80,7 @@ class Sender {
   // Only the thread uses these.
   std::optional<outbox::Outbox> outbox_;
   std::list<Waiting> waiting_;
+  std::vector<outbox::Payment> held_;  // They wait for an approval. After a restart, their callers repeat them.
   std::string reported_;
 
   std::jthread thread_;

@@ -13,6 +13,7 @@
 #include "keys/device/device_key.hpp"
 #include "net/http/http_server.hpp"
 #include "net/tls/tls.hpp"
+#include "services/signer/daily_spending.hpp"
 #include "services/signer/node_reader.hpp"
 #include "services/signer/payment_methods.hpp"
 #include "services/signer/signature_log.hpp"
@@ -77,11 +78,26 @@ std::string log_line(const std::string& caller, const char* origin_key, const st
       .text(tx.value.to_decimal())
       .key("selector")
       .hex(BytesView(tx.input).first(std::min<std::size_t>(4, tx.input.size())));
+  write_token_payments(json, tx.input);
   if (!signed_bytes) json.key("refused").text(signed_bytes.error().text);
   else if (tx.kind == TransactionKind::web3) json.key("hash").hex(keccak256(*signed_bytes));
   else if (const auto read = decode_transaction(suite, tx.kind, *signed_bytes)) json.key("hash").hex(read->hash);
   return json.end_object().take() + "\n";
 }
+
+std::string approval_line(const Address& account, const outbox::Payment& approval) {
+  JsonWriter json;
+  json.begin_object().key("time").text(utc_text(wall_clock_ms())).key("caller").text(approval.caller);
+  json.key("approves").text(approval.id).key("from").hex(account).key("digest").hex(approval.digest);
+  return json.end_object().take() + "\n";
+}
+
+// What the drafts of one round share.
+struct SigningRound {
+  std::size_t node_index = 0;
+  std::map<Address, Result<Spent>> spent;     // by token
+  std::uint64_t deferred_nonce = UINT64_MAX;  // Later calls wait too, so that they leave no gap.
+};
 
 // The same request gets the same bytes, unless it is for a FISCO BCOS transaction.
 Result<Bytes> sign_for_caller(const KeyPair& key, Transaction tx) {
@@ -128,12 +144,13 @@ struct Signer::Impl {
                       rpc::Params& params);
   net::HttpResponse health() const;
   void start_senders(const SignerConfig& config);
-  Result<Bytes> sign_draft(const outbox::Draft& draft);
-  std::vector<Result<Bytes>> sign_drafts(std::span<const outbox::Draft> drafts);
+  Result<void> check_draft(const outbox::Draft& draft, SigningRound& round);
+  std::vector<Result<Bytes>> sign_drafts(std::span<const outbox::Draft> drafts, std::size_t node_index);
 
   std::map<Address, KeyPair> keys;
   Registry metrics;
   TransactionKind sent_kind = TransactionKind::web3;
+  std::map<Address, DailySpending> spending;  // Each is used only on the thread of its account's sender.
   std::map<Address, Sender> senders;
   std::optional<NodeReader> reader;
   std::mutex callers_mutex;
@@ -176,7 +193,10 @@ rpc::Outcome Signer::Impl::answer(const Caller& caller, const net::HttpRequest& 
     if (tx.kind == TransactionKind::web3) tx.type = std::max<std::uint8_t>(tx.type, 1);
     add_payment_tag({payment_key(keys.at(tx.sender).suite, *given.id), given.deadline_s}, tx);
   }
-  const auto allowed = check_rights(caller, tx);
+  const auto allowed =
+      caller.must_send_through_signer()
+          ? fail(Code::refused, "{} has a daily limit or needs approvals; use eth_sendTransaction", caller.name)
+          : check_rights(caller, tx);
   const Result<Bytes> signed_bytes = allowed ? sign_for_caller(keys.at(tx.sender), tx) : pass(allowed);
   const Suite suite = allowed ? keys.at(tx.sender).suite : Suite::standard;
   if (const auto logged = log.append(log_line(caller.name, "peer", request.peer, tx, signed_bytes, suite)); !logged)
@@ -186,25 +206,40 @@ rpc::Outcome Signer::Impl::answer(const Caller& caller, const net::HttpRequest& 
 }
 
 // The permissions are checked again, because they may have changed and the fee counts towards the limit.
-Result<Bytes> Signer::Impl::sign_draft(const outbox::Draft& draft) {
+Result<void> Signer::Impl::check_draft(const outbox::Draft& draft, SigningRound& round) {
   using enum outbox::Draft::Kind;
-  if (draft.kind == call || draft.kind == reservation) {
-    const std::lock_guard lock(callers_mutex);
-    const auto found = std::ranges::find(callers, draft.caller, &Caller::name);
-    if (found == callers.end()) return fail(Code::bad_request, "caller {} has been removed", draft.caller);
-    Caller caller = *found;
-    if (draft.kind == reservation) caller.receivers.clear();
-    if (const auto allowed = check_rights(caller, draft.tx); !allowed)
-      return fail(Code::bad_request, "{}", allowed.error().text);
-  }
-  return outbox::sign_draft(keys.at(draft.tx.sender), draft);
+  if (draft.kind != call && draft.kind != reservation) return {};
+  const Transaction& tx = draft.tx;
+  if (draft.kind == call && tx.nonce > round.deferred_nonce) return fail(Code::rate_limited, "");
+  std::unique_lock lock(callers_mutex);
+  const auto found = std::ranges::find(callers, draft.caller, &Caller::name);
+  if (found == callers.end()) return fail(Code::refused, "caller {} has been removed", draft.caller);
+  Caller caller = *found;
+  lock.unlock();
+  if (draft.kind == reservation) caller = {caller.name, {}, caller.accounts, {}, caller.value_max, caller.is_unlimited};
+  TRY(check_rights(caller, tx));
+  if (!caller.token || !caller.token->daily_max) return {};
+  const TokenLimits& limits = *caller.token;
+  if (!round.spent.contains(limits.token))
+    round.spent[limits.token] = spending.at(tx.sender).query(limits.token, wall_clock_ms() / 1000, round.node_index);
+  const Result<Spent>& spent = round.spent[limits.token];
+  if (!spent) return fail(Code::refused, "cannot read the daily total: {}", spent.error().text);
+  return check_daily_limit(limits, *spent, tx.nonce, TRY(check_token_call(limits, tx)));
 }
 
-std::vector<Result<Bytes>> Signer::Impl::sign_drafts(std::span<const outbox::Draft> drafts) {
+std::vector<Result<Bytes>> Signer::Impl::sign_drafts(std::span<const outbox::Draft> drafts, std::size_t node_index) {
   std::vector<Result<Bytes>> results;
   std::string lines;
+  SigningRound round{node_index};
   for (const outbox::Draft& draft : drafts) {
-    const Result<Bytes>& bytes = results.emplace_back(sign_draft(draft));
+    const Result<void> allowed = check_draft(draft, round);
+    if (!allowed && allowed.error().code == Code::rate_limited) {
+      round.deferred_nonce = std::min(round.deferred_nonce, draft.tx.nonce);
+      results.emplace_back(pass(allowed));
+      continue;
+    }
+    const Result<Bytes>& bytes = results.emplace_back(allowed ? outbox::sign_draft(keys.at(draft.tx.sender), draft)
+                                                              : fail(Code::bad_request, "{}", allowed.error().text));
     if (!bytes && bytes.error().code != Code::bad_request) break;
     lines += log_line(draft.caller, draft.kind == outbox::Draft::Kind::call ? "payment" : "cancels", draft.id, draft.tx,
                       bytes, keys.at(draft.tx.sender).suite);
@@ -219,12 +254,18 @@ void Signer::Impl::start_senders(const SignerConfig& config) {
   if (sender.nodes.empty()) return;
   sent_kind = sender.group.empty() ? TransactionKind::web3 : TransactionKind::native;
   reader.emplace(sender.nodes);
-  outbox::Options options{.directory = config.folder + "/outbox", .sign = std::bind_front(&Impl::sign_drafts, this)};
+  outbox::Options options{.directory = config.folder + "/outbox"};
   for (const net::ServerUrl& url : sender.nodes)
     options.nodes.push_back(outbox::connector(url, sender.group, kNodeTimeoutMs));
   for (const auto& [account, key] : keys) {
+    std::vector<outbox::Transport> nodes;
+    for (const net::ServerUrl& url : sender.nodes) nodes.push_back(outbox::batching_transport(url, kNodeTimeoutMs));
+    spending.try_emplace(account, account, std::move(nodes));
+  }
+  for (const auto& [account, key] : keys) {
     options.account = account;
-    senders.try_emplace(account, options, sender.queue_count_max, metrics, *reader);
+    senders.try_emplace(account, options, std::bind_front(&Impl::sign_drafts, this), sender.queue_count_max, metrics,
+                        *reader);
   }
 }
 
@@ -233,10 +274,15 @@ void Signer::Impl::dispatch(const Caller& caller, const net::HttpRequest& reques
   if (reader && is_payment_method(method)) {
     auto [account, read] = read_payment_request(caller, sent_kind, method, idempotency_header(request), params);
     if (!params.ok()) return reply(params.refusal());
-    read.reply = [kind = read.kind, reply = std::move(reply)](const Result<void>& result,
-                                                              const outbox::Payment& payment) mutable {
-      reply(render_payment(kind, result, payment));
+    if (read.kind == SenderRequest::Kind::approve)
+      if (const auto logged = log.append(approval_line(account, read.payment)); !logged)
+        return reply(rpc::refuse(kNotSigned, logged.error().text));
+    const auto shared = std::make_shared<rpc::Reply>(std::move(reply));  // Only one of the two functions is called.
+    read.reply = [kind = read.kind, shared](const Result<void>& result, const outbox::Payment& payment) {
+      (*shared)(render_payment(kind, result, payment));
     };
+    if (read.kind == SenderRequest::Kind::list)
+      read.list = [caller, shared](auto held, auto pending) { (*shared)(render_payments(caller, held, pending)); };
     senders.at(account).push(std::move(read));
   } else if (reader && is_read_method(method)) {
     if (!caller.may_read)

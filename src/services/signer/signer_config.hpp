@@ -8,7 +8,7 @@
 #include <vector>
 
 #include "net/client/server_url.hpp"
-#include "protocol/transaction.hpp"
+#include "services/signer/token_limits.hpp"
 
 namespace hanse::signer {
 
@@ -23,6 +23,12 @@ struct Caller {
   bool is_unlimited = false;
   bool may_read = false;      // Its reads pass through to the nodes, with the signer's credentials.
   bool may_omit_ids = false;  // It may send a payment with neither an ID nor a nonce, which a retry makes again.
+  std::vector<std::string> functions = {};  // The signatures that it may call. Empty allows all.
+  std::optional<TokenLimits> token = {};    // If it is set, the caller can only pay in this token.
+  bool is_approver = false;                 // It approves other callers' payments, and can make none.
+
+  // These limits need the ledger or a second caller, so they exclude a signature that the caller sends itself.
+  bool must_send_through_signer() const { return token && (token->daily_max || token->approval_above); }
 };
 
 struct SenderConfig {
@@ -40,6 +46,9 @@ struct SignerConfig {
   SenderConfig sender;
 };
 
+// signer.ini can hold a token's symbol only if it consists of these.
+constexpr bool is_plain_letter(char c) { return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z'); }
+
 std::string config_file_of(const std::string& folder);
 Result<SignerConfig> parse_signer_config(std::string_view text,
                                          const std::string& folder);  // bad_config names the line
@@ -48,5 +57,6 @@ std::string section_of(const Caller& caller);  // Formats the caller's section o
 
 // Fails with `refused`, naming the missing permission, if the caller may not have `tx` signed.
 Result<void> check_rights(const Caller& caller, const Transaction& tx);
+bool needs_approval(const Caller& caller, const Transaction& tx);
 
 }  // namespace hanse::signer

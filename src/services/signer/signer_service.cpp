@@ -9,6 +9,7 @@
 
 #include "base/hex.hpp"
 #include "client/requests/abi_text.hpp"
+#include "client/shell/payments.hpp"
 #include "crypto/tokens.hpp"
 #include "keys/device/device_key.hpp"
 #include "keys/device/pkcs11_pin.hpp"
@@ -75,6 +76,16 @@ Result<std::vector<Address>> signer_addresses(const std::vector<std::string>& te
   return all;
 }
 
+Result<TokenLimits> token_limits_of(const SignerOptions& options) {
+  const shell::TokenContract token = TRY(shell::find_token({options.endpoint}, options.token));
+  TokenLimits limits{TRY(client::parse_address(token.address)), token.currency, TRY(signer_addresses(options.payees))};
+  if (options.amount_max) limits.amount_max = TRY(shell::parse_tokens(*options.amount_max, token.currency));
+  if (options.approval_above) limits.approval_above = TRY(shell::parse_tokens(*options.approval_above, token.currency));
+  if (options.daily_max) limits.daily_max = TRY(shell::parse_tokens(*options.daily_max, token.currency));
+  if (!std::ranges::all_of(token.currency.symbol, is_plain_letter)) limits.currency.symbol.clear();
+  return limits;
+}
+
 Result<KeyPair> key_in_environment(Suite suite) {
   const char* const file = std::getenv("HANSE_PRIVATE_KEY_FILE");
   const char* const hex = std::getenv("HANSE_PRIVATE_KEY");
@@ -115,8 +126,13 @@ Result<std::string> allow_caller(const SignerOptions& options) {
   auto text = TRY(node::path_exists(file) ? read_text_file(file) : "[signer]\nlisten_host = 127.0.0.1\nport = 8700\n");
   if (text.contains("[caller." + options.caller + "]"))
     return fail(Code::in_use, "{} already has a caller {}; delete its section to replace it", file, options.caller);
-  text += section_of({options.caller, sha256(as_bytes(token)), std::move(accounts), std::move(receivers), *value_max,
-                      options.is_unlimited, options.may_read, options.may_omit_ids});
+  Caller caller{options.caller, sha256(as_bytes(token)), std::move(accounts), std::move(receivers),
+                *value_max,     options.is_unlimited,    options.may_read,    options.may_omit_ids};
+  for (const std::string& function : options.functions)
+    caller.functions.push_back(TRY(client::parse_signature(function)).canonical);
+  if (!options.token.empty()) caller.token = TRY(token_limits_of(options));
+  caller.is_approver = options.is_approver;
+  text += section_of(caller);
   TRY(parse_signer_config(text, options.folder));
   TRY(write_small_file(file, text, kSecretMode));
   return token;

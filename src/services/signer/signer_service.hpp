@@ -23,9 +23,12 @@ struct SignerOptions {
   // These describe a caller and its rights.
   std::string caller, value_max = "0";
   std::vector<std::string> signs_as, receivers;
-  bool is_unlimited = false, may_read = false, may_omit_ids = false;
+  bool is_unlimited = false, may_read = false, may_omit_ids = false, is_approver = false;
+  std::vector<std::string> functions, payees;
+  std::string token;
+  std::optional<std::string> amount_max, approval_above, daily_max;
 
-  client::Endpoint endpoint;  // for serve_application()
+  client::Endpoint endpoint;  // for serve_application(), and for the decimals of `token`
 };
 
 struct SignerKeyFile {

@@ -68,12 +68,6 @@ CamtPaths make_detail_paths() {
 }
 // clang-format on
 
-std::string_view currency_attribute(std::string_view attributes) {
-  const std::size_t quote = attributes.find_first_of("\"'", attributes.find("Ccy"));
-  if (quote == attributes.npos) return {};
-  return attributes.substr(quote + 1, attributes.find(attributes[quote], quote + 1) - quote - 1);
-}
-
 std::optional<Amount> signed_camt_amount(std::string_view text, std::string_view sign) {
   const auto amount = parse_statement_amount(text);
   if (!amount || amount->is_negative() || (sign != "CRDT" && sign != "DBIT")) return std::nullopt;
@@ -123,7 +117,7 @@ class CamtParser final : public StatementParser {
     starts_.push_back(path_.size());
     (path_ += '/') += tag.name;
     if (is_statement) statement_at_ = path_.size();
-    if (tag.name == "Amt") currency_ = currency_attribute(tag.attributes);
+    if (tag.name == "Amt") currency_ = tabular::find_attribute(tag.attributes, "Ccy");
     if (tag.name == "Ntry" && (statement_at_ == 0 || path_from(statement_at_) != "/Ntry"))
       return damaged_statement(input_, xml_.line_of(tag), "<Ntry> is not directly within a statement");
     has_charges_ |= tag.name == "Chrgs";
