@@ -5,6 +5,8 @@
 #include <csignal>
 
 #include "apps/export/service/daemon.hpp"
+#include "apps/export/service/replay.hpp"
+#include "base/temporary_folder.hpp"
 #include "cli/client/rpc_options.hpp"
 #include "cli/export/export_output.hpp"
 #include "os/private_files.hpp"
@@ -19,6 +21,8 @@ struct ExportArguments {
   exporter::SourceOverride node;
   std::string to_block;
   std::optional<std::uint32_t> retry_seconds;
+  BlockNumber replay_from = 0;
+  std::optional<BlockNumber> replay_to;
   exporter::VerifyOptions verify;
   bool verifies_all = false;  // It is the default, and has no effect.
 };
@@ -38,7 +42,7 @@ Result<Answer> export_run(const exporter::ExportConfig& config, const ExportArgu
   std::optional<SharedFiles> shared;  // The packaged service asks for this with its umask.
   if (shares_only_with_group()) shared.emplace();
   const Log log = TRY(Log::open({})).with("export");
-  log.info("exporting {} to {}", config.source.description, config.sink.description);
+  log.info("exporting to {}", config.sink.description);
   ExportProgress progress(log, options.last_block);
   exporter::DaemonCallbacks callbacks;
   callbacks.on_progress = [&](const exporter::ExportStatus& status) { progress.show(status); };
@@ -56,6 +60,14 @@ Result<Answer> export_run(const exporter::ExportConfig& config, const ExportArgu
   const auto status = exporter::run_daemon(config, options, callbacks);
   progress.clear();
   return render_with(to_answer, status);
+}
+
+Result<Answer> export_replay(const exporter::ExportConfig& config, const ExportArguments& arguments, Format format) {
+  const TemporaryFolder state("replay");
+  const auto replay = TRY(exporter::create_replay(config, arguments.replay_from, arguments.replay_to, state.path()));
+  ExportArguments bounded = arguments;
+  bounded.to_block = std::to_string(replay.last_block);
+  return export_run(replay.config, bounded, format);
 }
 
 Result<Answer> export_status(const exporter::ExportConfig& config, const ExportArguments&, Format) {
@@ -120,6 +132,20 @@ void add_export_run(Commands& commands, Command& noun) {
                  "fail if a temporary error lasts this long (default: 60 with --to-block, otherwise unlimited)");
 }
 
+void add_export_replay(Commands& commands, Command& noun) {
+  const auto arguments = std::make_shared<ExportArguments>();
+  Command& replay =
+      commands.add(noun, "replay", "send a webhook the rows of exported blocks again, with new message IDs",
+                   "hanse export replay --from-block 1000", with_export_config(arguments, export_replay));
+  add_export_config_options(replay, *arguments);
+  const Range blocks(BlockNumber{0}, exporter::kBlockNumberMax);
+  replay.add_option("--from-block", arguments->replay_from, "first block to send")->required()->check(blocks);
+  replay.add_option("--to-block", arguments->replay_to, "last block to send (default: the last exported block)")
+      ->check(blocks);
+  replay.add_option("--retry-seconds", arguments->retry_seconds,
+                    "fail if a temporary error lasts this long (default: 60)");
+}
+
 void add_export_status(Commands& commands, Command& noun) {
   const auto arguments = std::make_shared<ExportArguments>();
   Command& status = commands.add(noun, "status", "check that an export is up to date, and show its lag",
@@ -152,6 +178,7 @@ void add_export(Commands& commands) {
   Command& noun = commands.noun("export", "export the ledger to a database, files, Kafka or a webhook");
   add_export_init(commands, noun);
   add_export_run(commands, noun);
+  add_export_replay(commands, noun);
   add_export_status(commands, noun);
   add_export_verify(commands, noun);
 }

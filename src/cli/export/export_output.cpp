@@ -98,6 +98,11 @@ ExportProgress::ExportProgress(Log log, BlockNumber last_block)
 void ExportProgress::show(const exporter::ExportStatus& status) {
   if (status.phase == exporter::Phase::failed) return;  // The command prints the error.
   const std::string line = progress_line(status);
+  if (status.source != logged_.source) {
+    clear();
+    log_.info("reading from {}", status.source);
+    logged_.source = status.source;
+  }
   const bool has_changed = status.phase != logged_.phase || status.error != logged_.error;
   const bool is_active = status.exported_block != logged_.exported_block || !status.error.empty();
   if (has_changed || (is_active && Clock::now() - logged_at_ >= kExportLogInterval)) {

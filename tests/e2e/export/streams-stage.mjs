@@ -53,7 +53,7 @@ async function testWebhook(context) {
   assert(copies === 1, `the receiver stored block 0 ${copies} times`);
 }
 
-// The exporter has no monitoring address, so only the missing progress shows the failure.
+// The exporter has no monitoring address, so the status gets the failure from the state directory.
 async function testFailingWebhook(context) {
   const { source, url } = await context.startDevChain();
   const target = await context.newExport('webhook', { source });
@@ -62,8 +62,8 @@ async function testFailingWebhook(context) {
   target.server.statuses.push(...Array(1000).fill(500));
   await rpc(url, 'eth_sendTransaction', { from: accounts[0].address, to: accounts[1].address });
   await until('the receiver fails', 30_000, () => exporter.stderr.includes('HTTP 500'));
-  const { verdict, lag_blocks: lag } = await target.report('status');
-  assert(verdict === 'incomplete' && lag === 1, `the verdict is ${verdict}, with a lag of ${lag}`);
+  const { verdict, lag_blocks: lag, error } = await target.report('status');
+  assert(verdict === 'failed' && lag === 1 && error.includes('HTTP 500'), `the verdict is ${verdict}, with a lag of ${lag}: ${error}`);
   target.server.statuses.length = 0;
   await until('the export catches up', 60_000, () => target.json('status'));
 }

@@ -6,6 +6,7 @@
 
 #include "apps/export/group/export_client.hpp"
 #include "apps/export/group/sources.hpp"
+#include "base/config_list.hpp"
 #include "base/encoding/url_parts.hpp"
 #include "net/client/credential_settings.hpp"
 #include "protocol/ethereum/ethereum_header.hpp"
@@ -33,10 +34,15 @@ Result<GroupSourceOptions> read_group_source_options(ConfigFile& file, const std
   }
   if (!options.genesis.empty()) return invalid("genesis", "applies only to an archive");
   options.group = file.text_or("source", "group", "");
-  options.url = file.text_or("source", "url", options.group.empty() ? options.url : "http://127.0.0.1:20200");
+  std::vector<std::string> urls{options.group.empty() ? options.url : "http://127.0.0.1:20200"};
+  if (file.find("source", "url")) urls = TRY(read_list(file, "source", "url"));
+  if (urls.empty()) return invalid("url", "expected the URL of a node");
   options.credentials = net::read_credentials(file, "source", directory);
-  if (const auto checked = net::check_server_url(options.server()); !checked)
-    return invalid("url", checked.error().text);
+  for (const std::string& url : urls)
+    if (const auto checked = net::check_server_url({url, options.credentials}); !checked)
+      return invalid("url", checked.error().text);
+  options.url = urls.front();
+  options.fallback_urls.assign(urls.begin() + 1, urls.end());
   return options;
 }
 

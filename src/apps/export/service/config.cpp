@@ -29,6 +29,19 @@ Result<SinkConfig> bind_sink(SinkFamily family, const Result<Options>& options,
   return SinkConfig{describe(*options), family, std::bind_front(open, *options), local_path_of(*options)};
 }
 
+Result<SinkConfig> read_webhook_config(ConfigFile& file, const std::string& directory) {
+  const Result<WebhookOptions> options = read_webhook_options(file, directory);
+  SinkConfig sink = TRY(bind_sink(SinkFamily::webhook, options, open_webhook_sink));
+  sink.filter = TRY(read_account_filter(file));
+  sink.read_failure = std::bind_front(read_webhook_failure, *options);
+  sink.open_at = [options = *options](const std::string& state_directory, SinkAccess access) {
+    WebhookOptions other = options;
+    other.state_directory = state_directory;
+    return open_webhook_sink(other, access);
+  };
+  return sink;
+}
+
 Result<SinkConfig> read_sink_config(ConfigFile& file, const std::string& directory) {
   const std::string type = file.text_or("sink", "type", "sqlite");
   if (const auto engine = sql_engine_named(type))
@@ -38,8 +51,7 @@ Result<SinkConfig> read_sink_config(ConfigFile& file, const std::string& directo
     return bind_sink(SinkFamily::files, read_file_options(file, directory, format), open_file_sink);
   }
   if (type == "kafka") return bind_sink(SinkFamily::kafka, read_kafka_options(file, directory), open_kafka_sink);
-  if (type == "webhook")
-    return bind_sink(SinkFamily::webhook, read_webhook_options(file, directory), open_webhook_sink);
+  if (type == "webhook") return read_webhook_config(file, directory);
   return std::unexpected(file.error_at(
       "sink", "type", "expected sqlite, postgresql, mysql (also for MariaDB), parquet, csv, kafka or webhook"));
 }
@@ -50,7 +62,7 @@ void override_node(GroupSourceOptions& options, bool has_configured_url, const S
   net::ClientCredentials configured = options.credentials;
   const std::string configured_url = options.url;
   if (!node.url.empty() || !has_configured_url) options.url = client::url_of({node.url, options.group});
-  if (!node.url.empty() && node.url != configured_url) {
+  if (!node.url.empty() && node.url != configured_url && !std::ranges::contains(options.fallback_urls, node.url)) {
     configured.token_file.clear();
     configured.server_name.clear();
   }
@@ -59,11 +71,26 @@ void override_node(GroupSourceOptions& options, bool has_configured_url, const S
   if (has_configured_url && node.url.empty()) options.credentials.source = net::CredentialSource::config_file;
 }
 
+// Each node gets its own credentials, because a default such as a local owner's token depends on the URL.
+Result<std::vector<FallbackNode>> fallback_nodes(const GroupSourceOptions& configured, const SourceOverride& node) {
+  std::vector<FallbackNode> nodes;
+  for (const std::string& url : configured.fallback_urls) {
+    GroupSourceOptions options = configured;
+    options.url = url;
+    override_node(options, true, node);
+    TRY(net::check_server_url(options.server()));
+    nodes.push_back({describe(options), options, std::bind_front(open_group_source, options)});
+  }
+  return nodes;
+}
+
 Result<SourceConfig> read_group_config(ConfigFile& file, const std::string& directory, const SourceOverride& node) {
-  GroupSourceOptions options = TRY(read_group_source_options(file, directory));
+  const GroupSourceOptions configured = TRY(read_group_source_options(file, directory));
+  GroupSourceOptions options = configured;
   override_node(options, file.find("source", "url").has_value(), node);
   if (options.archive.empty()) TRY(net::check_server_url(options.server()));
   SourceConfig config;
+  if (node.url.empty()) config.fallbacks = TRY(fallback_nodes(configured, node));
   config.description = describe(options);
   config.group = options;
   config.mapping = TRY(read_mapping_options(file, directory));

@@ -8,6 +8,7 @@
 #include "apps/export/mapping/options.hpp"
 #include "apps/export/model/mapper.hpp"
 #include "apps/export/model/sink.hpp"
+#include "apps/export/service/row_filter.hpp"
 #include "net/address.hpp"
 
 namespace hanse::exporter {
@@ -18,12 +19,22 @@ constexpr BlockNumber kBlockNumberMax = BlockNumber{1} << 53;
 enum class IndexPolicy : std::uint8_t { after_backfill, before_backfill, never };
 enum class SinkFamily : std::uint8_t { sql, files, kafka, webhook };
 
+using OpenSource = std::function<Result<std::unique_ptr<Source>>()>;
+
+// A node that can replace the source's own (failover.hpp).
+struct FallbackNode {
+  std::string description;
+  std::optional<GroupSourceOptions> group;
+  OpenSource open;
+};
+
 struct SourceConfig {
   std::string description;
   std::optional<GroupSourceOptions> group;  // not set for a channel
   MappingOptions mapping;
   UserTableOptions user_tables;
-  std::function<Result<std::unique_ptr<Source>>()> open;
+  OpenSource open;
+  std::vector<FallbackNode> fallbacks;
   std::function<Result<std::unique_ptr<Mapper>>(const LedgerInfo&, BlockNumber from_block, const State&)> make_mapper;
 
   // Returns null if user tables are not exported.
@@ -35,6 +46,11 @@ struct SinkConfig {
   SinkFamily family = SinkFamily::sql;
   std::function<Result<std::unique_ptr<Sink>>(SinkAccess)> open;
   std::string local_path;  // the file or directory on this machine that receives rows, if there is one
+  RowFilter filter = {};   // If it is set, the sink gets only the rows that it accepts.
+  // These two are set only for a webhook. The first returns why the receiver has not accepted the pending message, or
+  // an empty string. The second opens a sink for the same receiver, with its own state.
+  std::function<Result<std::string>()> read_failure = {};
+  std::function<Result<std::unique_ptr<Sink>>(const std::string& state_directory, SinkAccess)> open_at = {};
 
   // Returns the last checkpoint, without disturbing a running exporter.
   Result<Checkpoint> read_checkpoint() const;

@@ -33,6 +33,29 @@ TEST(ExportConfig, TheConfiguredTokenIsNotSentToAnotherNode) {
   EXPECT_EQ(token_file({.url = "https://b", .credentials = {.token_file = "b.key"}}), "b.key");
 }
 
+TEST(ExportConfig, FallsBackToTheListedNodesUnlessAnOptionNamesOne) {
+  const char* text = "[source]\nurl = https://a, https://b\ntoken_file = a.key\n";
+  const SourceConfig listed = parse_config(text).value().source;
+  EXPECT_EQ(listed.group->url, "https://a");
+  ASSERT_EQ(listed.fallbacks.size(), 1U);
+  EXPECT_EQ(listed.fallbacks[0].group->url, "https://b");
+  EXPECT_EQ(listed.fallbacks[0].group->credentials.token_file, "/reports/a.key");
+  const SourceConfig named = parse_config(text, {.url = "https://b"}).value().source;
+  EXPECT_TRUE(named.fallbacks.empty());
+  EXPECT_EQ(named.group->credentials.token_file, "/reports/a.key");
+  EXPECT_FALSE(parse_config("[source]\nurl = https://a, ftp://b\n"));
+}
+
+TEST(ExportConfig, LimitsOnlyAWebhookToValidAccounts) {
+  const std::string webhook = "[sink]\ntype = webhook\nurl = https://a\nsecret_env = S\n";
+  const std::string account = "0x70997970C51812dc3A010C7d01b50e0d17dc79C8";
+  EXPECT_FALSE(parse_config(webhook).value().sink.filter);
+  EXPECT_TRUE(parse_config(webhook + "accounts = " + account).value().sink.filter);
+  EXPECT_FALSE(parse_config("[sink]\naccounts = " + account));
+  for (const char* list : {"", "alice", "0x70997970C51812dc3A010C7d01b50e0d17dc79c8"})
+    EXPECT_FALSE(parse_config(webhook + "accounts = " + list)) << list;
+}
+
 TEST(ExportConfig, NamesTheInvalidKey) {
   for (const char* key : {"name", "from_block", "monitoring", "batch_mb", "commit_interval_ms", "indexes", "typo"}) {
     const auto config = parse_config(fmt::format("[export]\n{} = ?\n", key));

@@ -30,7 +30,9 @@ constexpr std::pair<std::string_view, std::string_view> kSinkTemplates[] = {
     {"parquet", "path = parquet"},
     {"csv", "path = csv"},
     {"kafka", "brokers = 127.0.0.1:9092\ntopic_prefix = hanse"},
-    {"webhook", "url = http://127.0.0.1:3000/hanse\nsecret_file = webhook.secret\nstate_directory = webhook-state"},
+    {"webhook",
+     "url = http://127.0.0.1:3000/hanse\nsecret_file = webhook.secret\nstate_directory = webhook-state\n"
+     "# To send only the rows of some accounts:\n# accounts = 0x70997970C51812dc3A010C7d01b50e0d17dc79C8"},
 };
 
 constexpr std::string_view kConfigTemplate = R"(# Start this export with `hanse export run`. See docs/operate/export.md.

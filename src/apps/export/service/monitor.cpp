@@ -5,6 +5,7 @@
 #include <limits>
 #include <thread>
 
+#include "apps/export/service/failover.hpp"
 #include "net/http/http_client.hpp"
 
 namespace hanse::exporter {
@@ -31,7 +32,9 @@ Result<ExportStatus> query_exporter(const net::HostPort& address) {
   return parse_status(TRY(client.get_and_wait("/status")).body);
 }
 
-Result<void> compare_with_source(const SourceConfig& config, const Cursor& cursor, Monitor& monitor) {
+Result<void> compare_with_source(SourceConfig config, const Cursor& cursor, Monitor& monitor) {
+  choose_node(config, cursor);
+  monitor.set_source(config.description);
   const auto source = TRY(config.open());
   TRY(check_same_chain(cursor, TRY(source->info()), *source));
   const LedgerInfo ledger = TRY(monitor.measure_lag(*source));
@@ -53,6 +56,8 @@ Result<ExportStatus> read_status(const ExportConfig& config) {
   monitor.set_phase(phase);
   if (const auto compared = compare_with_source(config.source, cursor, monitor); !compared)
     monitor.set_phase(is_temporary(compared.error()) ? phase : Phase::failed, compared.error().text);
+  const std::string failure = config.sink.read_failure ? TRY(config.sink.read_failure()) : "";
+  if (!failure.empty()) monitor.set_phase(Phase::failed, "the last delivery failed: " + failure);
   return monitor.status();
 }
 
@@ -77,6 +82,11 @@ void Monitor::set_phase(Phase phase, const std::string& error) {
   const std::scoped_lock lock(mutex_);
   status_.phase = phase;
   status_.error = error;
+}
+
+void Monitor::set_source(const std::string& description) {
+  const std::scoped_lock lock(mutex_);
+  status_.source = description;
 }
 
 void Monitor::set_cursor(const Cursor& cursor) {
@@ -166,8 +176,8 @@ net::HttpResponse Monitor::respond(const net::HttpRequest& request) {
   return {503, kPlainText, {}, (now.error.empty() ? "the source has not responded yet" : now.error) + "\n"};
 }
 
-// A sink that hangs reports no error, and an exporter without a monitoring address reports nothing. Only progress shows
-// that they work.
+// A sink that hangs reports no error, and an exporter without a monitoring address reports only a webhook's errors.
+// Only progress shows that they work.
 Result<ExportStatus> query_status(const ExportConfig& config) {
   ExportStatus status = TRY(read_status(config));
   const std::optional<BlockNumber> head = status.head_block;

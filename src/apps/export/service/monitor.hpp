@@ -17,6 +17,7 @@ class Monitor {
   explicit Monitor(const ExportConfig& config);
 
   void set_phase(Phase phase, const std::string& error = {});
+  void set_source(const std::string& description);
   void set_cursor(const Cursor& cursor);
   // Queries the source for its head and for the time of the first block that is not exported.
   Result<LedgerInfo> measure_lag(Source& source);

@@ -2,6 +2,8 @@
 // Copyright the Hanse authors
 #include "apps/export/service/pipeline.hpp"
 
+#include "apps/export/service/failover.hpp"
+
 namespace hanse::exporter {
 namespace {
 
@@ -84,7 +86,11 @@ void Pipeline::start_read(BlockNumber first, BlockNumber last) {
 Result<void> Pipeline::check_idle_source() {
   TRY(check_node_is_current(cursor_, head_));
   if (++idle_read_count_ % kIdleReadsPerCheck != 0) return {};
-  return check_same_chain(cursor_, TRY(context_.source.info()), context_.source);
+  const LedgerInfo ledger = TRY(context_.source.info());
+  if (ledger.head_state == HeadState::stale && has_better_node(context_.config.source, cursor_))
+    return fail(Code::not_current, "{} is stale, so the export moves to another node",
+                context_.config.source.description);
+  return check_same_chain(cursor_, ledger, context_.source);
 }
 
 Result<void> Pipeline::add_block(const SourceBlock& block) {
@@ -122,6 +128,7 @@ Result<void> Pipeline::start_commit() {
     batch_.first_block = mirror_->block();
     batch_.last_block = mirror_->block();
   }
+  if (const RowFilter& filter = context_.config.sink.filter) filter_rows(batch_, filter);
   cursor_.row_count += batch_.row_count();
   write_cursor(cursor_, batch_.state_changes);
   batch_started_.reset();

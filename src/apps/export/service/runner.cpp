@@ -6,6 +6,7 @@
 #include <random>
 
 #include "access/sdk/rejection.hpp"
+#include "apps/export/service/failover.hpp"
 #include "apps/export/service/pipeline.hpp"
 #include "apps/export/service/token_check.hpp"
 
@@ -28,8 +29,8 @@ void sleep_unless_stopped(std::chrono::milliseconds duration, const std::stop_to
 
 class Runner {
  public:
-  Runner(const ExportConfig& config, const RunOptions& options, Monitor& monitor, std::stop_token stop)
-      : config_(config), options_(options), monitor_(monitor), stop_(std::move(stop)) {}
+  Runner(ExportConfig config, const RunOptions& options, Monitor& monitor, std::stop_token stop)
+      : config_(std::move(config)), options_(options), monitor_(monitor), stop_(std::move(stop)) {}
 
   Result<void> run() {
     auto backoff = options_.first_backoff;
@@ -38,6 +39,7 @@ class Runner {
       Result<void> outcome = run_session();
       if (outcome) break;
       const Error& error = outcome.error();
+      has_timed_out_ = error.code == Code::timeout;
       if (error.code == Code::in_use && has_unconfirmed_commit()) continue;
       if (error.code == Code::in_use) return fenced();
       // A credential that has worked may have expired just before its replacement is saved.
@@ -69,6 +71,8 @@ class Runner {
     // Opening a writer can fence another exporter, so every check that a reader can do comes first.
     const Result<Cursor> stored = peek_cursor();
     if (!stored && !is_temporary(stored.error())) return pass(stored);
+    if (stored) choose_node(config_.source, *stored, has_timed_out_);
+    monitor_.set_source(config_.source.description);
     const auto source = TRY(config_.source.open());
     const LedgerInfo ledger = TRY(monitor_.measure_lag(*source));
     has_reached_source_ = true;
@@ -145,7 +149,7 @@ class Runner {
     return {};
   }
 
-  const ExportConfig& config_;
+  ExportConfig config_;  // Its source changes with each failover.
   RunOptions options_;
   Monitor& monitor_;
   std::stop_token stop_;
@@ -153,6 +157,7 @@ class Runner {
   std::optional<std::uint64_t> revision_;  // the last that this process loaded or committed as a writer
   std::optional<std::chrono::steady_clock::time_point> failing_since_;
   Phase failure_phase_ = Phase::retrying;
+  bool has_timed_out_ = false;  // in the last session
   bool has_reached_source_ = false;
   bool has_checked_tokens_ = false;
 };

@@ -158,6 +158,14 @@ TEST_F(ExportRunner, IsUpToDateWhileNoCommitIsDue) {
   EXPECT_TRUE(verdict_of(query_status(config).value()).has_passed());
 }
 
+TEST_F(ExportRunner, StatusFailsWhileTheReceiverFailsEvenWithoutLag) {
+  ASSERT_TRUE(run());
+  config.sink.read_failure = [] { return std::string("HTTP 500"); };
+  const ExportStatus status = query_status(config).value();
+  EXPECT_EQ(verdict_of(status).name(), "failed");
+  EXPECT_TRUE(status.error.contains("HTTP 500"));
+}
+
 TEST_F(ExportRunner, NeverSkipsPrunedBlocks) {
   ASSERT_TRUE(run());
   chain.info.head = 30;

@@ -23,6 +23,8 @@ constexpr const char* kOutbox = "outbox";
 constexpr const char* kPendingState = "pending_state";
 // Under "opening", the JSON with which each of the batch's messages starts.
 constexpr const char* kPendingBatch = "pending_batch";
+// Under "text", why the receiver has not accepted the outbox's first message.
+constexpr const char* kFailure = "failure";
 
 constexpr std::string_view kMessageClosing = "]}}";
 
@@ -91,6 +93,7 @@ class WebhookSink final : public Sink {
     const std::uint64_t revision = TRY(manifest_.revision());
     State outbox = TRY(manifest_.read(kOutbox));
     Manifest::Changes deletions;
+    deletions[kFailure]["text"] = "";
     while (!outbox.empty()) {
       deletions[kOutbox] = TRY(post_next_message(pending["opening"], revision, outbox));
       if (!outbox.empty()) TRY(manifest_.write(deletions));
@@ -121,7 +124,10 @@ class WebhookSink final : public Sink {
     body += kMessageClosing;
     // A mirror can repeat a change, so the body alone does not identify the message.
     const Hash digest = sha256(as_bytes(fmt::format("{}.{}.{}", revision, sent.begin()->first, body)));
-    TRY(post_("msg_" + to_hex(BytesView(digest).first(16)), body));
+    if (const auto posted = post_("msg_" + to_hex(BytesView(digest).first(16)), body); !posted) {
+      TRY(manifest_.write({{kFailure, {{"text", posted.error().text}}}}));
+      return pass(posted);
+    }
     apply_state_changes(outbox, sent);
     return sent;
   }
@@ -178,6 +184,12 @@ Result<std::unique_ptr<Sink>> open_webhook_sink(const WebhookOptions& options, S
   PostWebhook post;
   if (access == SinkAccess::write) post = TRY(open_webhook_endpoint(options));
   return open_webhook_outbox(options, access, std::move(post));
+}
+
+Result<std::string> read_webhook_failure(const WebhookOptions& options) {
+  auto manifest = TRY(Manifest::open(options.state_directory, "webhook", SinkAccess::read));
+  State failure = TRY(manifest.read(kFailure));
+  return failure["text"];
 }
 
 }  // namespace hanse::exporter

@@ -32,5 +32,7 @@ Result<WebhookOptions> read_webhook_options(ConfigFile& config, const std::strin
 std::string describe(const WebhookOptions& options);
 // A writer locks the state directory until the sink is destroyed. A second writer fails with in_use.
 Result<std::unique_ptr<Sink>> open_webhook_sink(const WebhookOptions& options, SinkAccess access);
+// Returns why the last attempt to deliver the pending message failed, or an empty string. It takes no lock.
+Result<std::string> read_webhook_failure(const WebhookOptions& options);
 
 }  // namespace hanse::exporter
