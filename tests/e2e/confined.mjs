@@ -8,6 +8,7 @@ import { deepEqual, equal, ok } from 'node:assert/strict';
 import { useCast, useEthers, useViem } from './confined/libraries.mjs';
 import { fisco2Values, forbiddenCalls, nativeValues, web3Values } from './confined/probes.mjs';
 import { Reader } from './confined/reader.mjs';
+import { checkRegulatedToken } from './confined/regulated-token.mjs';
 import { confinedKey, customer, fullKey, kGroup, owner, plantSecrets, policy, providerFor, secretsIn, unlisted, vault } from './confined/secrets.mjs';
 import { allLogs, kAccessDenied, postJson, writePolicy } from './harness/access.mjs';
 import { accept, until } from './harness/chain.mjs';
@@ -123,3 +124,5 @@ await accept('confined', { nodes: 1, args: ['--group', kGroup, '--console', 'vie
     full.close();
   }
 });
+
+await accept('a customer of the regulated token reads only its own balance and references', { nodes: 1 }, checkRegulatedToken);

@@ -46,6 +46,14 @@ contract RegulatedToken is ERC20, AccessControl, Pausable {
     /// @param ref The payment reference.
     event PaymentReference(string ref);
 
+    /// @notice Repeats the `Transfer` and `PaymentReference` events before it, and is not another payment. Both parties
+    /// are topics, so each can search for it, and sees it as a confined reader.
+    /// @param from The payer, or zero for a mint.
+    /// @param to The payee, or zero for a redemption.
+    /// @param amount The amount.
+    /// @param ref The payment reference.
+    event ReferencedTransfer(address indexed from, address indexed to, uint256 amount, string ref);
+
     /// @notice An account was frozen or unfrozen.
     /// @param account The account.
     /// @param frozen True if it was frozen.
@@ -102,7 +110,7 @@ contract RegulatedToken is ERC20, AccessControl, Pausable {
     /// @param ref The payment reference.
     function mint(address to, uint256 amount, string memory ref) external onlyRole(ISSUER_ROLE) {
         _mint(to, amount);
-        _emitReference(ref);
+        _emitReference(address(0), to, amount, ref);
     }
 
     /// @notice Destroys tokens. Only an issuer can call this.
@@ -112,7 +120,7 @@ contract RegulatedToken is ERC20, AccessControl, Pausable {
     function redeem(address from, uint256 amount, string memory ref) external onlyRole(ISSUER_ROLE) {
         if (from != msg.sender) _spendAllowance(from, msg.sender, amount);
         _burn(from, amount);
-        _emitReference(ref);
+        _emitReference(from, address(0), amount, ref);
     }
 
     /// @notice Calls `transfer` and records a reference.
@@ -122,7 +130,7 @@ contract RegulatedToken is ERC20, AccessControl, Pausable {
     /// @return success Always true.
     function transferWithReference(address to, uint256 amount, string memory ref) external returns (bool success) {
         success = transfer(to, amount);
-        _emitReference(ref);
+        _emitReference(msg.sender, to, amount, ref);
     }
 
     /// @notice Calls `transferFrom` and records a reference.
@@ -136,7 +144,7 @@ contract RegulatedToken is ERC20, AccessControl, Pausable {
         returns (bool success)
     {
         success = transferFrom(from, to, amount);
-        _emitReference(ref);
+        _emitReference(from, to, amount, ref);
     }
 
     /// @notice Calls `transfer`, unless the caller has already paid this ID. A call that reverts uses up no ID.
@@ -149,7 +157,7 @@ contract RegulatedToken is ERC20, AccessControl, Pausable {
         if (isPaid[msg.sender][id]) revert DuplicateId(id);
         isPaid[msg.sender][id] = true;
         transfer(to, amount);
-        _emitReference(id);
+        _emitReference(msg.sender, to, amount, id);
     }
 
     /// @notice Calls `transferOnce` for each payment, in order. If one reverts, none is made.
@@ -197,6 +205,12 @@ contract RegulatedToken is ERC20, AccessControl, Pausable {
         _checkReason(reason);
         _moveUnchecked(from, to, amount);
         emit ForcedTransfer(from, to, amount, reason);
+    }
+
+    /// @notice Returns the caller's balance. Unlike `balanceOf`, it is safe to list for confined readers.
+    /// @return The balance.
+    function myBalance() external view returns (uint256) {
+        return balanceOf(msg.sender);
     }
 
     /// @notice Returns the number of decimal places that wallets show.
@@ -257,8 +271,9 @@ contract RegulatedToken is ERC20, AccessControl, Pausable {
         if (bytes(text).length > TEXT_BYTES_MAX) revert TextTooLong(bytes(text).length);
     }
 
-    function _emitReference(string memory ref) private {
+    function _emitReference(address from, address to, uint256 amount, string memory ref) private {
         _checkLength(ref);
         emit PaymentReference(ref);
+        emit ReferencedTransfer(from, to, amount, ref);
     }
 }

@@ -84,6 +84,12 @@ contract RegulatedTokenTest is Test {
         rejects(OFFICER, abi.encodeCall(token.setFrozen, (address(this), true, "")), Token.CannotFreezeAdmin.selector);
     }
 
+    function test_MyBalanceIsTheCallersBalance() public {
+        vm.assertEq(token.myBalance(), 0);
+        vm.prank(ALICE);
+        vm.assertEq(token.myBalance(), 100);
+    }
+
     function test_AReferenceFollowsItsTransfer() public {
         expectPayment(address(0), BOB);
         send(ISSUER, abi.encodeCall(token.mint, (BOB, 5, "INV-1")));
@@ -103,7 +109,7 @@ contract RegulatedTokenTest is Test {
         send(ALICE, abi.encodeCall(token.transferWithReference, (BOB, 1, "A")));
         send(ALICE, abi.encodeCall(token.transferWithReference, (ALICE, 2, "B")));
         Vm.Log[] memory expected = vm.getRecordedLogs();
-        vm.assertEq(expected.length, 4);
+        vm.assertEq(expected.length, 6);
         send(ALICE, batch(Token.Payment(BOB, 1, "A"), Token.Payment(ALICE, 2, "B")));
         vm.assertEq(keccak256(abi.encode(vm.getRecordedLogs())), keccak256(abi.encode(expected)));
     }
@@ -305,6 +311,8 @@ contract RegulatedTokenTest is Test {
         emit IERC20.Transfer(from, to, 5);
         vm.expectEmit(address(token));
         emit Token.PaymentReference("INV-1");
+        vm.expectEmit(address(token));
+        emit Token.ReferencedTransfer(from, to, 5, "INV-1");
     }
 
     function admit(address account, bool admitted) private {
