@@ -7,7 +7,7 @@ import { once } from 'node:events';
 import { writeFileSync } from 'node:fs';
 import { createServer } from 'node:http';
 import { join } from 'node:path';
-import { accounts, transfer, until } from '../e2e/harness/chain.mjs';
+import { accounts, ethers, transfer, until } from '../e2e/harness/chain.mjs';
 import { api, ask, compile, deploy, walletAt, withChain } from './nodes.mjs';
 import { withProviders } from './sign-in/setup.mjs';
 import { ldapPassword } from './sign-in/slapd.mjs';
@@ -111,6 +111,12 @@ async function useToken(chain) {
   for (const method of ['verified-source', 'contract', 'tokens', 'holders']) await call(method, { address });
   for (const method of ['verified-source', 'holdings']) await call(method, { address: wallet.address });
   for (const count of [1, 25]) await call('payments', { reference: 'A1', count });
+  const coin = new ethers.Contract(address, ['function transferWithReference(address, uint256, string)'], wallet);
+  const failed = await coin.transferWithReference(wallet.address, 5, 'A1', { gasLimit: 100_000 });
+  await assert.rejects(failed.wait());
+  await call('payments', { reference: 'A1', source: 'transactions' });
+  await call('transaction', { hash: failed.hash });
+  await call('transactions', { address });
   await call('remove-verification', { address });
   assert.equal(await call('verified-source', { address }), null);
 }

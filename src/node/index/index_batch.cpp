@@ -2,6 +2,7 @@
 // Copyright the Hanse authors
 #include "node/index/index_batch.hpp"
 
+#include "node/index/payment_calls.hpp"
 #include "protocol/authority.hpp"
 
 namespace hanse::node::index {
@@ -48,6 +49,11 @@ void Batch::add(const Transaction& tx, const Receipt& receipt) {
     touch(*receipt.contract_address, position, kCalled);
     creations_.push_back({*receipt.contract_address, tx.sender, position});
   }
+  if (receipt.status != 0)
+    for (const RequestedPayment& payment : requested_payments(tx)) {
+      touch(payment.from, position, kCalled);
+      touch(payment.to, position, kCalled);
+    }
   for (const LogEntry& log : receipt.logs) {
     const auto parties = transfers_.parties_of(log);
     touch(log.address, position, parties ? kEmitted | kInTransfer : kEmitted);

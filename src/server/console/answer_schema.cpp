@@ -36,6 +36,7 @@ constexpr NamedShape kNamedShapes[] = {
     {"Event", "{place:integer address:address topics:[hash] data:data data_size:integer}"},
     {"TransactionSummary", "{hash:hash from:address to:address|null path:text value:wei input:data block:integer|null place?:integer "
                            "authorization_count:integer reported_failures?:integer "
+                           "requested_payments?:[{from:address to:address amount:wei reference:text}] "
                            "time_ms?:integer status?:integer gas_used?:integer created?:address|null event_count?:integer events?:[Event] omitted_events?:integer "
                            "coins?:{received:wei paid:wei fee:wei}|null}"},
     {"CoinMovements", "{items:[{kind:text from:address|null to:address|null amount:wei}] count:integer}"},

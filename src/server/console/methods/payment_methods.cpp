@@ -1,9 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// Finds payments by their reference. It reads the ledger's own log index backwards, so it needs no index of its own,
-// and each request stops after a bounded time.
+// Finds payments by their reference or ID. Successful payments are found in the ledger's own log index. Failed ones and
+// IDs leave no logs, so they take a slower search through the transactions. Both searches read backwards, need no index
+// of their own, and stop after a bounded time.
 #include "base/lower_case.hpp"
 #include "codec/abi.hpp"
+#include "node/index/payment_calls.hpp"
+#include "protocol/payment_id.hpp"
 #include "server/console/methods.hpp"
 
 namespace hanse::console {
@@ -12,7 +15,7 @@ namespace {
 constexpr std::chrono::seconds kSearchTime{1};  // No further window of blocks is read after this time.
 constexpr std::uint32_t kWindowLogsMax = 10'000;
 constexpr std::size_t kReferenceBytesMax = 1'024;
-constexpr std::int64_t kLogsPerBlock = 1 << 24;  // A cursor is a block number times this, plus a log index.
+constexpr std::int64_t kLogsPerBlock = 1 << 24;  // A cursor is a block number times this, plus an index.
 
 // The events from which an export takes a payment's reference. The reference is the last of the data's parameters.
 struct ReferenceEvent {
@@ -39,6 +42,10 @@ bool has_phrase(std::string_view text, std::string_view phrase) {
   return false;
 }
 
+Json transfer_json(const Address& from, const Address& to, const U256& amount) {
+  return {{"from", to_hex0x(from)}, {"to", to_hex0x(to)}, {"amount", amount.to_decimal()}};
+}
+
 // Returns the ERC-20 transfer that the same contract emitted directly before the log, or null.
 Result<Json> transfer_before(const Call& call, const port::GetLogs::Entry& entry) {
   const auto view = TRY(call.ask(port::GetTransaction{entry.transaction_hash}));
@@ -49,9 +56,8 @@ Result<Json> transfer_before(const Call& call, const port::GetLogs::Entry& entry
   if (log.address != entry.log.address || log.topics.size() != 3 || log.data.size() != Hash::kSize ||
       log.topics[0] != hash_of(call.ledger.endpoint.suite, as_bytes("Transfer(address,address,uint256)")))
     return Json();
-  return Json{{"from", to_hex0x(BytesView(log.topics[1]).last(Address::kSize))},
-              {"to", to_hex0x(BytesView(log.topics[2]).last(Address::kSize))},
-              {"amount", U256::from_be(log.data).to_decimal()}};
+  return transfer_json(Address::of(BytesView(log.topics[1]).last(Address::kSize)),
+                       Address::of(BytesView(log.topics[2]).last(Address::kSize)), U256::from_be(log.data));
 }
 
 class PaymentSearch {
@@ -59,15 +65,28 @@ class PaymentSearch {
   explicit PaymentSearch(const Call& call) : call_(call), phrase_(in_lower_case(call.arguments.text("reference"))) {
     for (const ReferenceEvent& event : kReferenceEvents)
       topics_.push_back(hash_of(call.ledger.endpoint.suite, as_bytes(event.signature)));
+    if (const auto id = parse_payment_id(call.arguments.text("reference")))
+      id_key_ = payment_key(call.ledger.endpoint.suite, *id);
   }
 
   Result<Json> run() {
-    const auto deadline = std::chrono::steady_clock::now() + kSearchTime;
     const std::int64_t end = (TRY(call_.ask(port::GetHead{.must_be_current = true})).number + 1) * kLogsPerBlock;
-    const std::int64_t start = std::min(end, call_.arguments.number_or("before", end));
-    cursor_ = start;
-    for (BlockNumber window = 16; cursor_ > kLogsPerBlock && !is_full();) {
-      if (cursor_ < start && std::chrono::steady_clock::now() > deadline) break;
+    start_ = std::min(end, call_.arguments.number_or("before", end));
+    cursor_ = start_;
+    TRY(call_.arguments.text("source") == "transactions" ? search_transactions() : search_events());
+    return Json{{"items", std::move(items_)},
+                {"older", cursor_ > kLogsPerBlock ? Json(cursor_) : Json()},
+                {"first_block", (cursor_ + kLogsPerBlock - 1) / kLogsPerBlock}};
+  }
+
+ private:
+  bool is_full() const { return std::ssize(items_) >= std::clamp<std::int64_t>(page_count(call_), 1, 100); }
+  bool should_continue() const {
+    return cursor_ > kLogsPerBlock && !is_full() && (cursor_ == start_ || std::chrono::steady_clock::now() < deadline_);
+  }
+
+  Result<void> search_events() {
+    for (BlockNumber window = 16; should_continue();) {
       const BlockNumber last = (cursor_ - 1) / kLogsPerBlock, first = std::max<BlockNumber>(1, last - window + 1);
       const auto logs =
           call_.ask(port::GetLogs{.first = first, .last = last, .topics = {topics_}, .limit = kWindowLogsMax});
@@ -76,19 +95,14 @@ class PaymentSearch {
         if (logs->size() < kWindowLogsMax / 4) window *= 2;
       } else if (first < last && (logs.error().code == Code::too_large || logs.error().code == Code::not_supported)) {
         window = std::max<BlockNumber>(1, (last - first + 1) / 4);
-      } else if (cursor_ < start && logs.error().code == Code::not_supported) {
+      } else if (cursor_ < start_ && logs.error().code == Code::not_supported) {
         break;  // The next page reports the pruning.
       } else {
         return pass(logs);
       }
     }
-    return Json{{"items", std::move(items_)},
-                {"older", cursor_ > kLogsPerBlock ? Json(cursor_) : Json()},
-                {"first_block", (cursor_ + kLogsPerBlock - 1) / kLogsPerBlock}};
+    return {};
   }
-
- private:
-  bool is_full() const { return std::ssize(items_) >= std::clamp<std::int64_t>(page_count(call_), 1, 100); }
 
   // Moves the cursor to the start of block `first`, or to the match that fills the page.
   Result<void> add_matches(const port::GetLogs::Reply& logs, BlockNumber first) {
@@ -102,6 +116,7 @@ class PaymentSearch {
       Json transfer = event.follows_transfer ? TRY(transfer_before(call_, *entry)) : Json();
       items_.push_back({{"hash", to_hex0x(entry->transaction_hash)},
                         {"time_ms", entry->block_time_ms},
+                        {"status", 0},
                         {"token", to_hex0x(entry->log.address)},
                         {"reference", *reference},
                         {"transfer", std::move(transfer)}});
@@ -113,10 +128,54 @@ class PaymentSearch {
     return {};
   }
 
+  Result<void> search_transactions() {
+    while (should_continue()) {
+      const BlockNumber number = (cursor_ - 1) / kLogsPerBlock, first = number * kLogsPerBlock;
+      const auto block = call_.ask(port::GetBlock{number, true});
+      if (!block && cursor_ < start_ && block.error().code == Code::not_supported) break;  // As in search_events().
+      if (!block) return pass(block);
+      cursor_ = std::min(cursor_, first + std::ssize(block->transactions));
+      while (cursor_ > first && !is_full()) {
+        --cursor_;
+        TRY(add_matches(block->transactions[static_cast<std::size_t>(cursor_ - first)]));
+      }
+    }
+    return {};
+  }
+
+  // Adds all payments of a transaction that has the ID, and those with the reference if it failed.
+  Result<void> add_matches(const Transaction& tx) {
+    const auto tag = payment_tag_of(tx).value_or(std::nullopt);
+    const bool has_id = tag && tag->key == id_key_;
+    auto payments = node::index::requested_payments(tx);
+    if (!has_id)
+      std::erase_if(payments, [&](const auto& one) { return !has_phrase(in_lower_case(one.reference), phrase_); });
+    if (!has_id && payments.empty()) return {};
+    const auto view = TRY(call_.ask(port::GetTransaction{tx.hash}));
+    if (!view.receipt || (!has_id && view.receipt->status == 0)) return {};
+    const auto add = [&](const Json& token, std::string_view reference, Json transfer) {
+      items_.push_back({{"hash", to_hex0x(tx.hash)},
+                        {"time_ms", view.block_time_ms},
+                        {"status", view.receipt->status},
+                        {"token", token},
+                        {"reference", reference},
+                        {"transfer", std::move(transfer)}});
+    };
+    if (view.receipt->status == 0 && view.receipt->logs.empty()) payments.clear();  // The call paid no tokens.
+    for (const auto& one : payments)
+      add(hex_or_null(tx.to), one.reference, transfer_json(one.from, one.to, one.amount));
+    if (payments.empty())
+      add(Json(), "", tx.to && tx.input.empty() ? transfer_json(tx.sender, *tx.to, tx.value) : Json());
+    return {};
+  }
+
   const Call& call_;
+  const std::chrono::steady_clock::time_point deadline_ = std::chrono::steady_clock::now() + kSearchTime;
   const std::string phrase_;
-  std::vector<Hash> topics_;  // of kReferenceEvents
-  std::int64_t cursor_ = 0;   // The logs from this position on have been searched.
+  std::vector<Hash> topics_;    // of kReferenceEvents
+  std::optional<Hash> id_key_;  // Absent if the text cannot be a payment ID.
+  std::int64_t start_ = 0;
+  std::int64_t cursor_ = 0;  // The logs or transactions from this position on have been searched.
   Json items_ = Json::array();
 };
 

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
+#include "node/index/payment_calls.hpp"
 #include "protocol/authority.hpp"
 #include "protocol/contract_path.hpp"
 #include "server/console/contract_patterns.hpp"
@@ -12,7 +13,8 @@ using node::index::Position;
 
 constexpr BlockNumber kBlocksScannedMax = 2'000;  // for one page: most blocks of a quiet chain may be empty
 constexpr std::size_t kFilteredPerPage = 300;
-constexpr std::size_t kEventsOfPage = 100, kEventsInList = 20;
+constexpr std::size_t kEventsOfPage = 100, kEventsInList = 20, kPaymentsInList = 2;
+constexpr int kIntersectionStepsMax = 2'000;  // for one page
 constexpr std::size_t kMovementsShownMax = 1'000;
 constexpr std::size_t kDataShownMax = 64u << 10, kDataInListMax = 2'048;
 
@@ -46,6 +48,20 @@ Json transaction_summary(Suite suite, const port::TransactionView& view) {
                     {"created", receipt->status == 0 ? hex_or_null(receipt->contract_address) : Json()},
                     {"event_count", receipt->logs.size()}});
   return summary;
+}
+
+// Adds the first payments that the transaction asks for. With an account, it skips those between other accounts.
+void add_requested_payments(const Transaction& tx, const std::optional<Address>& account, std::size_t count,
+                            Json& summary) {
+  const bool wants_all = !account || account == tx.sender || account == tx.to;
+  Json items = Json::array();
+  for (const node::index::RequestedPayment& one : node::index::requested_payments(tx))
+    if (items.size() < count && (wants_all || account == one.from || account == one.to))
+      items.push_back({{"from", to_hex0x(one.from)},
+                       {"to", to_hex0x(one.to)},
+                       {"amount", one.amount.to_decimal()},
+                       {"reference", one.reference}});
+  if (!items.empty()) summary["requested_payments"] = std::move(items);
 }
 
 Json authorizations_json(const Transaction& tx) {
@@ -84,6 +100,54 @@ Json events_about(const Receipt& receipt, const Address& address) {
   return {{"events", std::move(events)}, {"omitted_events", omitted}};
 }
 
+std::optional<Address> address_argument(const Call& call, std::string_view name) {
+  return call.arguments.has(name) ? std::optional(Address::of(call.arguments.bytes(name))) : std::nullopt;
+}
+
+// Returns the first transfers that pass the list's filters, and how many more there are. The event that follows a
+// transfer is included, because it may be the reference.
+Json transfers_about(const Call& call, const Receipt& receipt) {
+  const node::index::TransferDecoder decoder(call.ledger.endpoint.suite);
+  const auto address = address_argument(call, "address"), token = address_argument(call, "token");
+  const std::string direction = call.arguments.text("direction");
+  Json events = Json::array();
+  std::size_t count = 0;
+  for (std::size_t i = 0; i < receipt.logs.size(); ++i) {
+    const LogEntry& log = receipt.logs[i];
+    const auto parties = decoder.parties_of(log);
+    if (!parties || (token && token != log.address)) continue;
+    const bool is_wanted = (direction != "in" && address == parties->from) ||
+                           (direction != "out" && address == parties->to) ||
+                           (direction.empty() && address == log.address);
+    if (!is_wanted) continue;
+    ++count;
+    if (count > kEventsInList) continue;
+    events.push_back(event_json(log, i, kDataInListMax));
+    if (i + 1 == receipt.logs.size()) break;
+    const LogEntry& next = receipt.logs[i + 1];
+    if (next.address == log.address && next.data.size() <= kDataInListMax && !decoder.parties_of(next))
+      events.push_back(event_json(next, i + 1, kDataInListMax));
+  }
+  return {{"events", std::move(events)}, {"omitted_events", count - std::min(count, kEventsInList)}};
+}
+
+// Returns the transactions with transfers of both the account and the token. Each list skips to the other's next
+// entry, so a rare token of a busy account is found in few steps, and the reverse too.
+Result<node::index::Found> newest_of_both(const kv::Snapshot& rows, const Address& account, const Address& token,
+                                          Position before, std::size_t count, Position first) {
+  using namespace node::index;
+  Found found{.older = before};
+  for (int step = 0; step < kIntersectionStepsMax && found.older && found.positions.size() < count; ++step) {
+    // A page of no entries ends directly after the next entry.
+    const auto of_account = TRY(newest_before(rows, account, kInTransfer, *found.older, 0, first)).older;
+    found.older = TRY(newest_before(rows, token, kInTransfer, of_account.value_or(0), 0, first)).older;
+    if (!found.older || found.older != of_account) continue;
+    found.older = *of_account - 1;
+    found.positions.push_back(*found.older);
+  }
+  return found;
+}
+
 Result<node::index::Found> newest_in_chain(const Call& call, BlockNumber first, Position before, std::size_t count) {
   using namespace node::index;
   const auto head = TRY(call.ask(port::GetHead{}));
@@ -119,10 +183,12 @@ Result<node::index::Found> newest_of_address(const Call& call, BlockNumber lowes
   const std::string only = call.arguments.text("only");
   const Address address = Address::of(call.arguments.bytes("address"));
   const unsigned parts = only == "transfers" ? kInTransfer : kEmitted;
+  const auto token = address_argument(call, "token");
   Result<Found> found;
   TRY(call.ledger.index->read([&](const kv::Snapshot& rows) {
-    found = only.empty() ? history_before(rows, address, before, count, position_of(lowest))
-                         : newest_before(rows, address, parts, before, count, position_of(lowest));
+    if (token) found = newest_of_both(rows, address, *token, before, count, position_of(lowest));
+    else if (only.empty()) found = history_before(rows, address, before, count, position_of(lowest));
+    else found = newest_before(rows, address, parts, before, count, position_of(lowest));
   }));
   if (!found || found->older) return found;
   // The index starts at the first unpruned block. Its last page links to one that reports the pruning.
@@ -197,8 +263,7 @@ Result<CoinFlows> read_coin_flows(const Call& call, std::span<const Position> po
   return flows;
 }
 
-// In a list of transfers, the direction is that of the tokens. Elsewhere it is that of the address's coins. If none
-// moved, the tokens and the sender decide.
+// The direction is that of the address's coins. If none moved, the tokens and the sender decide.
 Flow flow_of(const Call& call, const port::TransactionView& view, const CoinFlows& coin_flows) {
   const Receipt& receipt = *view.receipt;
   const auto coins = coin_flows.find(node::index::position_of(receipt.block_number, receipt.transaction_index));
@@ -211,7 +276,6 @@ Flow flow_of(const Call& call, const port::TransactionView& view, const CoinFlow
     if (parties && parties->to == address) tokens.is_in = true;
     if (parties && parties->from == address) tokens.is_out = true;
   }
-  if (call.arguments.text("only") == "transfers") return tokens;
   const bool is_out = tokens.is_out || view.transaction.sender == address;
   return {.is_in = tokens.is_in || !is_out, .is_out = is_out};
 }
@@ -219,7 +283,7 @@ Flow flow_of(const Call& call, const port::TransactionView& view, const CoinFlow
 bool passes_filters(const Call& call, const port::TransactionView& view, const CoinFlows& coin_flows) {
   const Arguments& arguments = call.arguments;
   if (arguments.has("status") && (view.receipt->status == 0) != (arguments["status"] == "success")) return false;
-  if (!arguments.has("direction")) return true;
+  if (!arguments.has("direction") || arguments.text("only") == "transfers") return true;
   const Flow flow = flow_of(call, view, coin_flows);
   return arguments["direction"] == "out" ? flow.is_out : flow.is_in;
 }
@@ -307,6 +371,8 @@ Result<Json> transactions(const Call& call) {
     return fail(Code::bad_request, "`only` requires `address`, and `block` cannot be combined with `address`");
   if (arguments.has("direction") && !arguments.has("address"))
     return fail(Code::bad_request, "`direction` requires `address`");
+  const bool lists_transfers = arguments.text("only") == "transfers";
+  if (arguments.has("token") && !lists_transfers) return fail(Code::bad_request, "`token` requires `only=transfers`");
   const auto count = static_cast<std::size_t>(page_count(call));
   auto found = TRY(find_candidates(call, count));
   CoinFlows coin_flows;
@@ -317,8 +383,12 @@ Result<Json> transactions(const Call& call) {
     if (items.size() == count) return {};
     ++visited;
     if (!passes_filters(call, view, coin_flows)) return {};
-    Json& item = items.emplace_back(transaction_summary(call.ledger.endpoint.suite, view));
-    if (arguments.has("only")) item.update(events_about(*view.receipt, Address::of(arguments.bytes("address"))));
+    const auto address = address_argument(call, "address");
+    Json item = transaction_summary(call.ledger.endpoint.suite, view);
+    if (lists_transfers) item.update(transfers_about(call, *view.receipt));
+    else if (arguments.has("only")) item.update(events_about(*view.receipt, *address));
+    else add_requested_payments(view.transaction, address, kPaymentsInList, item);
+    if (!lists_transfers || !item["events"].empty()) items.push_back(std::move(item));
     return {};
   };
   const std::size_t step = std::max<std::size_t>(count, kPageCountDefault);  // Each step reads its blocks again.
@@ -349,6 +419,7 @@ Result<Json> transaction(const Call& call) {
                  {"authorizations", authorizations_json(tx)},
                  {"nonce", is_native ? tx.nonce_text : std::to_string(tx.nonce)},
                  {"gas_limit", tx.gas_limit}});
+  add_requested_payments(tx, std::nullopt, std::numeric_limits<std::size_t>::max(), answer);
   if (!view.receipt) return answer;
   const Receipt& receipt = *view.receipt;
   Json events = Json::array();
