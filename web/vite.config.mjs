@@ -53,5 +53,5 @@ export default {
     chunkSizeWarningLimit: 1800,
     rolldownOptions: { input, external: ['crypto'] },
   },
-  server: { proxy: { '/api': node, '/solc': node }, fs: { allow: ['.', verifier, wallet] } },
+  server: { proxy: { '/api': node, '/solc': node }, fs: { allow: ['.', '../contracts/src', verifier, wallet] } },
 };

@@ -94,6 +94,22 @@ async function formOutlasts(page, chain, hanse) {
   assert.deepEqual([last.name, last.method, JSON.parse(last.arguments).label], ['dora', 'set-label', 'typed before']);
 }
 
+async function followsOwnAccount(page, hanse) {
+  await hanse('save-user name=dora role=admin --accept overwrite');
+  await see(page, 'Local users');
+  await type(page, 'Current password', PASSWORD);
+  await type(page, 'New password', 'another long password');
+  await press(page, 'Update password');
+  await see(page, 'Done.');
+  await go(page, 'group0/network');
+  await see(page, 'No peers connected');
+  await go(page, 'group0/audit');
+  await type(page, 'Contains', 'Change own password');
+  await page.keyboard.press('Enter');
+  await page.getByRole('row', { name: 'Create or change a user' }).first().waitFor({ state: 'detached' });
+  await see(page.getByRole('table'), 'Change own password');
+}
+
 async function guessingIsSlow(url, hanse) {
   const tries = await Promise.all(Array.from({ length: 30 }, (_, i) => ask(url, 'login', { name: `guess${i}`, password: 'password' })));
   assert(tries.every(one => [403, 429].includes(one.status)) && tries.filter(one => one.status === 403).length < 12);
@@ -134,6 +150,7 @@ export async function run() {
       await formOutlasts(page, chain, hanse);
       await go(page, 'group0/users');
       await see(page, 'requires the administrator role');
+      await followsOwnAccount(page, hanse);
     });
     await guessingIsSlow(chain.console(0), hanse);
     await outlivesDamage(chain, hanse);

@@ -38,7 +38,7 @@ function compileToken() {
 }
 
 // A deployment through the Web3 port gives the node no ABI. The grant goes through the console, for its audit log.
-async function createToken({ url, web3 }) {
+export async function createToken({ url, web3 }) {
   const { RegulatedToken, HolderList } = compileToken(), wallet = walletAt(web3);
   const holders = await deploy(wallet, HolderList, wallet.address);
   const token = await deploy(wallet, RegulatedToken, 'Euro', 'EUR', 2, wallet.address, holders.at), address = token.at;
@@ -48,7 +48,7 @@ async function createToken({ url, web3 }) {
   await (await token.mint(wallet.address, 50_000, 'FUND-1')).wait();
   const hashes = [];
   for (const reference of ['INV-1', 'INV-10', MARKUP]) hashes.push((await (await token.transferWithReference(accounts[1].address, 1250, reference)).wait()).hash);
-  return { address, hashes };
+  return { address, hashes, token };
 }
 
 async function findPayment(page, { url, web3 }, { address, hashes }) {
@@ -58,10 +58,10 @@ async function findPayment(page, { url, web3 }, { address, hashes }) {
   await search(page, '发票');
   await see(payments, '<b>发票</b> \\u202e7');
   await search(page, 'inv-1');
-  for (const text of [/^INV-1$/, /^12\.5$/, 'All blocks were searched']) await see(payments, text);
+  for (const text of [/^INV-1$/, /^12\.50$/, 'All blocks were searched']) await see(payments, text);
   assert.equal(await payments.locator('tbody tr').count(), 1, 'INV-10 is another reference');
   await look(page, 'search-payment');
-  await payments.locator(`a[href$="${hashes[0]}"]`).click();
+  await payments.locator(`a[href*="${hashes[0]}"]`).click();
   await see(page.locator('[data-input]'), 'transferWithReference(address,uint256,string)');
   await see(page.locator('[data-event]', { hasText: 'PaymentReference' }), /^INV-1$/);
   await look(page, 'library-payment');

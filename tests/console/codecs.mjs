@@ -9,7 +9,7 @@ import { ethers, root } from '../e2e/harness/chain.mjs';
 import { saved } from './nodes.mjs';
 
 const { outputFiles: [bundle] } = buildSync({
-  stdin: { contents: ['abi/coding', 'abi/scale', 'abi/contracts', 'abi/values', 'api/node', 'calls/wrappers', 'keys/native', 'tokens/amounts', 'wasm/deployment'].map(name => `export * from './${name}';`).join(''), resolveDir: join(root, 'web/src') },
+  stdin: { contents: ['abi/coding', 'abi/scale', 'abi/contracts', 'abi/values', 'api/node', 'calls/wrappers', 'keys/native', 'text/amounts', 'text/files', 'text/format', 'tokens/amounts', 'tokens/transfers', 'wasm/deployment'].map(name => `export * from './${name}';`).join(''), resolveDir: join(root, 'web/src') },
   banner: { js: 'const localStorage = { getItem: () => "en" }, document = { documentElement: {}, createElement() {} }, addEventListener = () => {}, location = new URL("http://localhost/");' },
   bundle: true, write: false, format: 'esm', external: ['crypto', 'virtual:*'],
 });
@@ -32,11 +32,71 @@ function argumentsAgreeWithTheCommandLine() {
   }
 }
 
-function tokenAmountsAreExact() {
-  const euro = { symbol: 'EUR', decimals: 6 };
-  for (const [typed, expected] of [['12.5 EUR', '12500000'], ['.5 eur', '500000'], ['1,000', '1000'], ['0x10', '16']]) assert.equal(codecs.inBaseUnits(typed, euro), expected);
-  for (const typed of ['1.5 ether', '1 gwei', '0x10 EUR', '1,500 EUR', '0.0000001 EUR', '12 USD']) assert.throws(() => codecs.inBaseUnits(typed, euro), /1500.5 EUR/, typed);
-  for (const [symbol, expected] of [['000', '1000'], ['wei', '1']]) assert.equal(codecs.inBaseUnits(`1 ${symbol}`, { symbol, decimals: 18 }), expected);
+// The C++ parser and formatter pass the same table.
+function amountsAgreeWithTheCommandLine() {
+  const { parse, format } = JSON.parse(readFileSync(new URL('amounts.json', import.meta.url), 'utf8'));
+  assert.notEqual(parse.length, 0);
+  assert.notEqual(format.length, 0);
+  for (const { text, units, readings, ...currency } of parse) {
+    const parsed = () => codecs.parseAmount(text, currency);
+    if (units) assert.equal(parsed(), BigInt(units), text);
+    else assert.throws(parsed, ({ message }) => !readings || message.includes(`${readings[0]} or ${readings[1]};`), text);
+  }
+  for (const { text, units, ...currency } of format) {
+    assert.equal(codecs.formatAmount(BigInt(units), currency), text);
+    assert.equal(codecs.parseAmount(text, currency), BigInt(units));
+  }
+}
+
+function contractFormsKeepPlainNumbersInBaseUnits() {
+  const euro = { symbol: 'EUR', decimals: 2 }, parse = typed => codecs.inBaseUnits(typed, euro);
+  for (const [typed, expected] of [['12.50 EUR', 1250n], ['.5eur', 50n], ['12', 12n], ['1,000', 1000n], ['0x10', 16n]]) assert.equal(parse(typed), expected);
+  for (const typed of ['1.5 ether', '1.5 eth', '1 gwei', '12.50', '0x10 EUR', '0.001 EUR', '12 USD']) assert.throws(() => parse(typed), /1500.5 EUR/, typed);
+  assert.throws(() => parse('2.000 EUR'), /2 or 2000/);
+  assert.throws(() => codecs.inBaseUnits('1 ether', undefined), /decimals are not known/);
+  for (const [symbol, typed, expected] of [['000', '1 000', 1000n], ['wei', '1 wei', 1n], ['A', '0x1a', 26n], ['RYE', '2 ether', 2n * 10n ** 18n]])
+    assert.equal(codecs.inBaseUnits(typed, { symbol, decimals: 18 }), expected);
+  const batch = entryOf('function transferOnceBatch((address to, uint256 amount, string id)[] payments)');
+  assert(codecs.takesAmount(batch));
+  assert.deepEqual(codecs.valueOf(batch.inputs[0], [[ethers.ZeroAddress, '12.50 EUR', '7 EUR']], parse), [[ethers.ZeroAddress, 1250n, '7 EUR']]);
+}
+
+function columnsHaveOneType() {
+  const column = cells => codecs.csv([['head'], ...cells.map(cell => [cell])]).trim().split('\r\n').slice(1).map(line => line.slice(1, -1));
+  const long = '33.333333333333333333';
+  assert.deepEqual(column(['12.5', long].map(digits => new codecs.Quantity(digits))), ['12.5', long]);
+  assert.deepEqual(column([5n, 10n ** 20n, '', undefined]), ['5', `1${zeros(10)}`, '', '']);
+  assert.deepEqual(column(['5', '-7.5']), ['5', '-7.5']);
+  assert.deepEqual(column(['12.5', long]), ["'12.5", `'${long}`]);
+  assert.deepEqual(column(['100200', '007', '1E5', 'INV-1', '=1+1', '-1+1']), ["'100200", "'007", "'1E5", 'INV-1', "'=1+1", "'-1+1"]);
+}
+
+function timesInFilesAreLocal() {
+  const zone = process.env.TZ;
+  for (const [name, text] of [['Asia/Kolkata', '2026-12-01T01:30:00.000+05:30'], ['America/St_Johns', '2026-11-30T16:30:00.000-03:30']]) {
+    process.env.TZ = name;
+    assert.equal(codecs.isoTime(Date.UTC(2026, 10, 30, 20)), text);
+  }
+  if (zone === undefined) delete process.env.TZ;
+  else process.env.TZ = zone;
+}
+
+function transfersHaveTheirOwnReferences() {
+  const [token, other] = ['a', 'b'].map(digit => `0x${digit.repeat(40)}`);
+  const abi = new ethers.Interface(['event Transfer(address indexed, address indexed, uint256)', 'event PaymentReference(string)',
+    'event ReferencedTransfer(address indexed, address indexed, uint256, string)']);
+  const log = (place, address, name, ...values) => ({ place, address, ...abi.encodeEventLog(name, values) });
+  const transfer = place => log(place, token, 'Transfer', token, other, 5);
+  const events = [transfer(0), log(1, token, 'PaymentReference', 'own'), log(2, token, 'ReferencedTransfer', token, other, 5, 'own'),
+    transfer(3), log(4, other, 'PaymentReference', 'of another contract'), transfer(5), log(7, token, 'PaymentReference', 'of another transfer')];
+  assert.deepEqual(codecs.transfersIn(events).map(one => [one.place, one.reference]), [[0, 'own'], [3, undefined], [5, undefined]]);
+}
+
+function sharedLabelsShowTheAddress() {
+  const addresses = ['1', '2', '3'].map(digit => `0x${digit.repeat(40)}`);
+  codecs.labels.value = new Map(addresses.map((address, i) => [address, i ? 'ERC20Token' : 'Euro']));
+  assert.deepEqual(addresses.map(codecs.nameOf), ['Euro', 'ERC20Token 0x22222222', 'ERC20Token 0x33333333']);
+  codecs.labels.value = new Map();
 }
 
 function scaleMatchesVectors() {
@@ -133,7 +193,12 @@ export function run() {
   argumentsAgreeWithTheCommandLine();
   wrappersYieldTheirCalls();
   valuesShowWhatTheirDigitsHide();
-  tokenAmountsAreExact();
+  amountsAgreeWithTheCommandLine();
+  contractFormsKeepPlainNumbersInBaseUnits();
+  columnsHaveOneType();
+  timesInFilesAreLocal();
+  transfersHaveTheirOwnReferences();
+  sharedLabelsShowTheAddress();
   scaleMatchesVectors();
   scaleRejectsMalformedData();
   liquidEventsHaveTwoTopicForms();

@@ -29,6 +29,10 @@ export const run = () => withChain({ nodes: 1, args: ['--console', 'viewer'] }, 
   await page.getByLabel('Proof file').setInputFiles(file);
   await see(page, `Transaction ${hash} is at index 0`);
 
+  chain.run('proof', 'make', join(chain.dir, 'account.json'), '--account', accounts[7].address, '--rpc', chain.web3(0));
+  await page.getByLabel('Proof file').setInputFiles(join(chain.dir, 'account.json'));
+  await see(page, /balance of [\d,]+\.0{17}5 coins \(\d+ wei\), nonce 0 and no code/);
+
   await see(page.locator('[data-trusted]'), 'This node’s');
   for (const [content, error] of [['', 'is empty'], [Buffer.alloc(5 << 20, 'a'), 'exceeds 4 MiB']]) {
     await page.getByLabel('Genesis file').setInputFiles(saved('genesis', content));
@@ -45,7 +49,7 @@ export const run = () => withChain({ nodes: 1, args: ['--console', 'viewer'] }, 
   await see(page.locator('[data-trusted]'), 'The one that you provided');
   await look(page, 'proofs');
 
-  await type(page, 'Or paste the genesis or its 40-digit fingerprint', named('event').facts.fingerprint);
+  await type(page, 'Or paste the genesis or its 40-digit fingerprint', `0x${named('event').facts.fingerprint}.`);
   for (const [name, words] of [['event', 'Event 1 was emitted by'], ['failed transaction', 'It failed'], ['absent row', 'had no row with key "salt"'],
     ['row with fields', 'their values are "Lübeck", "40"'], ['present and absent slot', '(decimal 42)'], ['wrong view', 'do not form a quorum']]) {
     await type(page, 'Or paste the proof', JSON.stringify(named(name).proof));

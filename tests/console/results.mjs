@@ -101,6 +101,8 @@ async function reportsOnlyDeliveries(page, dev) {
 
   // One listener's stop does not end another's subscription.
   await api(dev.url, 'amop-listen', { topic: 'salt', listener: 2 ** 32, stop: true });
+  await publish(`two\nlines ${'汉'.repeat(2_000)}`);
+  await see(page.getByRole('table'), /^\s*two\slines 汉+\s+truncated/);
   assert.equal((await publish('last')).status, 200);
   await press(page, 'Stop');
   await see(page, 'unsubscribed');

@@ -30,18 +30,18 @@ async function downloaded(page, button) {
 }
 
 async function sendInTokenUnits(page, rye) {
-  await see(page.locator('[data-token]'), /^1,000,000$/);
+  await see(page.locator('[data-token]'), /^1000000$/);
   const form = page.locator('[data-method=transfer]');
   await form.locator('summary').first().click();
   await type(form, 'to (address)', bob);
   await type(form, 'value (uint256)', '12');
   await see(form.locator('[data-preview]'), '0.000000000000000012 RYE');
-  for (const text of ['1,500 RYE', '12.5', '12 USD', `0.${'1'.repeat(19)} RYE`]) {
+  for (const [text, error] of [['1,500 RYE', 'could mean 1.5 or 1500'], ['12.5', 'an integer in base units'], [`0.${'1'.repeat(19)} RYE`, 'at most 18 decimal places']]) {
     await type(form, 'value (uint256)', text);
     await press(form, 'Send');
-    await see(form, 'without commas and with at most 18 decimal places');
+    await see(form, error);
   }
-  await type(form, 'value (uint256)', ' １,250.5 rye ');
+  await type(form, 'value (uint256)', ' 1250.5 rye ');
   await press(form, 'Send');
   await see(form, 'Confirmed:');
   assert.equal(await rye.balanceOf(bob), 12_505n * 10n ** 17n);
@@ -53,7 +53,7 @@ async function sendInTokenUnits(page, rye) {
 }
 
 async function auditTransaction(page, dev) {
-  await seeSummary(page, 'Alice sent 1,250.5 RYE (Grain) to Bob.');
+  await seeSummary(page, 'Alice sent 1250.5 RYE (Grain) to Bob.');
   const hash = page.url().split('/').at(-1);
   await press(page.locator('h2.mono'), 'Copy');
   await see(page, 'Copied');
@@ -77,7 +77,7 @@ async function describeOtherTransactions(page, wallet, { rye, deeds, crates, odd
   await open(page, rye.attach(bob).transfer(bob, 1));
   await seeSummary(page, 'Alice sent data and 0 coins to Bob, which is not a contract');
   await open(page, rye.transfer(bob, 10n ** 40n, { gasLimit: 100_000 }));
-  await seeSummary(page, 'Alice failed to call transfer on Grain.');
+  await seeSummary(page, `Alice failed to send ${10n ** 22n} RYE (Grain) to Bob.`);
   await (await deeds.mint(bob, '')).wait();
   for (const id of [3, 4]) await (await crates.mint(alice, id, 5_000)).wait();
   await (await crates.safeBatchTransferFrom(alice, bob, [3, 4], [1_000, 2], '0x')).wait();
@@ -93,16 +93,16 @@ async function describeOtherTransactions(page, wallet, { rye, deeds, crates, odd
 
 async function auditAccount(page, { rye, odd }) {
   await go(page, `group0/address/${bob}?tab=transfers`);
-  for (const text of ['1,250.5 RYE (Grain)', '1 DEED (Deeds)', '1,000 × #3 ERC-1155 (Crates)']) await see(page.locator('[data-balances]'), text);
+  for (const text of ['1250.5 RYE (Grain)', '1 DEED (Deeds)', '1,000 × #3 ERC-1155 (Crates)']) await see(page.locator('[data-balances]'), text);
   await see(page.getByRole('table'), kOddSymbol);
   assert.deepEqual((await rowsOf(page)).map(row => row.replace(/^.*:\d\d /, '')), [`Bob Alice 7 base units ${kOddSymbol} (Odd)`,
-    'Alice Bob 2 × #4 ERC-1155 (Crates)', 'Alice Bob 1,000 × #3 ERC-1155 (Crates)', 'minted Bob #1 DEED (Deeds)', 'Alice Bob 1,250.5 RYE (Grain)']);
+    'Alice Bob 2 × #4 ERC-1155 (Crates)', 'Alice Bob 1,000 × #3 ERC-1155 (Crates)', 'minted Bob #1 DEED (Deeds)', 'Alice Bob 1250.5 RYE (Grain)']);
   await look(page, 'token-account');
   await odd.transfer(bob, 21);
   await see(page, 'Open this transaction to see its other transfers');
   const file = readFileSync(await downloaded(page, 'Export as CSV'), 'utf8');
   assert.equal(file.split('\n').filter(line => line.includes(odd.at)).length, 1 + 21);
-  for (const part of [`"'${kOddSymbol}"`, `"ERC-20","${rye.at}","RYE","${alice}","${bob}","","1250.5","'1250500000000000000000"`])
+  for (const part of [`"'${kOddSymbol}"`, `"ERC-20","${rye.at}","RYE","${alice}","${bob}","","1250.5","1250500000000000000000","in"`])
     assert(file.includes(part), `${part} is not in ${file}`);
 }
 
@@ -114,9 +114,9 @@ const seeRows = (page, rows) => until(`the table is ${rows}`, 30_000, async () =
 async function filterLists(page, dev, rye) {
   await choose(page, 'Direction', 'in');
   await page.reload();
-  await seeRows(page, ['Alice Bob 2 × #4 ERC-1155 (Crates)', 'Alice Bob 1,000 × #3 ERC-1155 (Crates)', 'minted Bob #1 DEED (Deeds)', 'Alice Bob 1,250.5 RYE (Grain)']);
+  await seeRows(page, ['Alice Bob 2 × #4 ERC-1155 (Crates)', 'Alice Bob 1,000 × #3 ERC-1155 (Crates)', 'minted Bob #1 DEED (Deeds)', 'Alice Bob 1250.5 RYE (Grain)']);
   await type(page, 'Token contract address', rye.target);
-  await seeRows(page, ['Alice Bob 1,250.5 RYE (Grain)']);
+  await seeRows(page, ['Alice Bob 1250.5 RYE (Grain)']);
   const { items: incoming } = await api(dev.url, 'transactions', { address: alice, direction: 'in' });
   assert(incoming.some(one => one.hash === rye.deploymentTransaction().hash), 'a mint to the sender is incoming');
   await go(page, `group0/address/${bob}`);
@@ -126,7 +126,7 @@ async function filterLists(page, dev, rye) {
   assert.equal(amounts.reduce((sum, [received, paid, fee]) => sum + received - paid - fee, 0n), BigInt(await rpc(dev.web3, 'eth_getBalance', bob, 'latest')));
   await go(page, 'group0/transactions');
   await choose(page, 'Result', 'failed');
-  await seeRows(page, ['Alice Grain transfer 0']);
+  await seeRows(page, [`Alice Grain transfer ${10n ** 22n} RYE to Bob 0`]);
   await type(page, 'Last day', '2020-01-31');
   await see(page, 'No transactions found.');
 
@@ -150,13 +150,13 @@ async function auditHolders(page, dev, { rye, crates, odd }) {
   await look(page, 'tokens');
   await search(page, 'rye');
   await press(page, 'Holders');
-  const holders = ['1 Alice 998,749.5 RYE 99.87%', '2 Bob 1,250.5 RYE 0.13%'];
+  const holders = ['1 Alice 998749.5 RYE 99.87%', '2 Bob 1250.5 RYE 0.13%'];
   await seeRows(page, holders);
   await look(page, 'holders');
   assert.match(readFileSync(await downloaded(page, 'Export as CSV'), 'utf8'), new RegExp(`"${bob}".*"1250.5"`));
   const snapshot = await rpc(dev.web3, 'evm_snapshot');
   await rye.transfer(bob, await rye.balanceOf(alice));
-  await seeRows(page, ['1 Bob 1,000,000 RYE 100%']);
+  await seeRows(page, ['1 Bob 1000000 RYE 100%']);
   await rpc(dev.web3, 'evm_revert', snapshot);
   await seeRows(page, holders);
 

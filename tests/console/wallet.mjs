@@ -91,7 +91,7 @@ async function checkReceipts(page, token) {
   await see(panel, 'does not match its amount');
   await panel.getByLabel('Receipt file').setInputFiles(saved('receipt.json', utf16(receipt)));
   await see(panel, 'The receipt is valid');
-  await see(panel, '73,918,462.05 EUR');
+  await see(panel, '73918462.05 EUR');
 }
 
 /** Each payment is of 1 euro, and is repeated after a different fault. The balance starts at 16 million. */
@@ -127,7 +127,7 @@ async function repeatPayments(page, url, token, file, counterparty) {
   await open(second, token, file);
   await seeOutcome(second, 'It has not been executed');
   await pay(second);
-  await seeBalance(second, '15,999,998');
+  await seeBalance(second, '15999998.00');
   await page.bringToFront();
   await page.getByRole('region', { name: 'Interrupted payments' }).waitFor({ state: 'detached' });
   await second.close();
@@ -173,19 +173,19 @@ export async function useSmWallet(page, chain, group, account) {
   await go(page, `${group}/wallet`);
   await open(page, cash.token, keyFile('sm.json', ethers.hexlify(randomBytes(32))));
   await press(page, 'Register key');
-  await seeBalance(page, '0');
+  await seeBalance(page, '0.00');
   await send(page, 'deposit', '90000000');
-  await seeBalance(page, '90,000,000');
+  await seeBalance(page, '90000000.00');
   await send(page, 'transfer', '73918462.05', payee);
-  await seeBalance(page, '16,081,537.95');
+  await seeBalance(page, '16081537.95');
   assert.equal(cash.balance('test1'), '73918462.05');
   await checkReceipts(page, cash.token);
   const trusted = ['--token', cash.token, '--genesis', join(chain.node(0), `groups/${group}/genesis`)];
   assert.equal(cash.json('confidential', 'verify-receipt', join(scratch, 'receipt.json'), ...trusted).base_units, String(kPaid));
   cash.run('test1', 'hold', account, '5', '--settler', account, '--deadline', '2099-01-01T00:00:00Z');
   await send(page, 'withdraw', '81537.95');
-  await seeBalance(page, '16,000,000');
-  await see(page.getByRole('group', { name: 'Holds' }), '5 EUR');
+  await seeBalance(page, '16000000.00');
+  await see(page.getByRole('group', { name: 'Holds' }), '5.00 EUR');
   assert.equal(cash.audit().adds_up, true);
 }
 
@@ -205,41 +205,47 @@ export const run = () => withDev(({ url, web3 }) => withBrowser(async newTab => 
   assert(!requests.some(request => request.includes('.wasm')), 'the prover is loaded before it is needed');
   await open(page, token, file);
   await press(page, 'Register key');
-  await seeBalance(page, '0');
-  await send(page, 'deposit', '９０００００００');
-  await seeBalance(page, '90,000,000');
+  await seeBalance(page, '0.00');
+  await send(page, 'deposit', '90000000.01');
+  await see(page, 'balance: 90000000.00 EUR, needed: 90000000.01 EUR');
+  await send(page, 'deposit', '90000000');
+  await seeBalance(page, '90000000.00');
 
   await send(page, 'transfer', '1,5', other);
   await see(page, 'without commas');
+  await send(page, 'transfer', '2.000', other);
+  await see(page, 'could mean 2 or 2000');
   await send(page, 'transfer', '90000000.01', other);
   await see(page, 'balance is too small');
   await type(page, 'Reference (public)', '<b>发票</b>');
-  await type(page, 'Amount', '73918462.05');
+  await type(page, 'Amount', '73918462.05 eur');
+  await see(page.locator('[data-preview]'), '= 73918462.05 EUR');
   const command = await shownFor(page);
   assert.match(command, /^hanse confidential transfer TO AMOUNT /);
   await press(page, 'Send');
-  await seeBalance(page, '16,081,537.95');
+  await seeBalance(page, '16081537.95');
   await see(page, '<b>发票</b>');
+  await see(page.getByRole('group', { name: 'Latest payments' }), /^\d{4}-\d\d-\d\d \d\d:/);
   assert.equal(await counterparty.balance(), kPaid);
   await checkReceipts(page, token);
 
   await counterparty.hold(kHeld, { to: owner, settler: owner, deadline: 2n ** 64n - 1n });
   await press(page, 'Lock wallet');
   await open(page, token, file);
-  await see(page, '16,081,537.95 EUR');
+  await see(page, '16081537.95 EUR');
   await go(page, `group0/address/${token}`);
   await page.getByRole('button', { name: 'Lock wallet' }).waitFor({ state: 'detached' });
   await go(page, 'group0/wallet'); // The next step needs the form, which only a locked wallet shows.
   await open(page, token, keyFile('wrong.json', ethers.hexlify(randomBytes(32))));
   await see(page, 'registered a different encryption key');
   await open(page, token, file);
-  await see(page, '52,640,983.17 EUR');
+  await see(page, '52640983.17 EUR');
   await look(page, 'wallet');
   await press(page, 'Return to sender');
   await see(page, 'Confirmed:');
   assert.equal(await counterparty.balance(), kPaid);
   await send(page, 'withdraw', '81537.95');
-  await seeBalance(page, '16,000,000');
+  await seeBalance(page, '16000000.00');
 
   const notes = await repeatPayments(page, url, token, file, counterparty);
   assert.match(notes, /remainder/);

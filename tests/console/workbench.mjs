@@ -63,7 +63,7 @@ async function buildsToken(page) {
   await press(page, 'Compile');
   await press(page, 'Deploy');
   await page.locator('[data-method=totalSupply] summary').first().click();
-  await see(page.locator('[data-answer]'), '1,500.25 RYE');
+  await see(page.locator('[data-answer]'), '1500.25 RYE');
   await look(page, 'workbench-project');
 
   const [download] = await Promise.all([page.waitForEvent('download'), press(page, 'Download project')]);

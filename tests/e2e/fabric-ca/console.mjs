@@ -38,6 +38,7 @@ async function usePage(place, page, dev) {
   await type(page, 'Registered ID', 'bob');
   assert.doesNotMatch(await page.locator('main').innerText(), /Enrolment secret|Download the certificate/);
 
+  await type(page, 'Find an ID', 'AN');
   await press(row, 'Revoke: ann');
   await press(page.getByRole('dialog'), 'Revoke');
   await see(row, 'revoked');

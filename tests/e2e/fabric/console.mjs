@@ -4,7 +4,7 @@
 // Then the pages of a block and a transaction, and the approvals.
 //   --shots FOLDER   pictures of it, in both languages
 import assert from 'node:assert/strict';
-import { go, look, press, see, type, withBrowser } from '../../console/browser.mjs';
+import { go, look, press, search, see, type, withBrowser } from '../../console/browser.mjs';
 import { api, withDev } from '../../console/nodes.mjs';
 import { load } from './channel.mjs';
 import { acceptWithSample } from './with-sample.mjs';
@@ -102,6 +102,10 @@ async function checkPage(page, url, network) {
   await seeAll(page, 'CreateAsset', 'The key did not exist');
   await page.getByRole('link', { name: 'mychannel' }).click();
 
+  await search(page, lost);
+  await see(page, 'its writes were not applied');
+  await page.getByRole('link', { name: 'mychannel' }).click();
+
   await page.getByLabel('Invalid only').check();
   await row(won).waitFor({ state: 'detached' });
   await row(lost).waitFor();  // The table is empty while it loads.
@@ -110,6 +114,10 @@ async function checkPage(page, url, network) {
   await press(page, 'Find');
   await row(won).waitFor();
   assert.equal(await page.locator('[data-transaction]').count(), 1);
+  await row(won).getByRole('link').first().click();
+  await see(page, 'TransferAsset');
+  await page.goBack();
+  assert.equal(await page.getByLabel('Transaction ID').inputValue(), won.toUpperCase());
   await type(page, 'Transaction ID', '0'.repeat(64));
   await press(page, 'Find');
   await see(page, 'Transaction not found on this peer');

@@ -6,7 +6,10 @@ import { ApiError } from '../api/client';
 import { builtIn, callGroup, web3 } from '../api/node';
 import type { ContractKind, Match, TransactionSummary } from '../api/types';
 import { WRAPPER_ENTRIES } from '../calls/wrappers';
+import { formatAmount } from '../text/amounts';
+import { cut } from '../text/format';
 import { t } from '../text/language';
+import type { Unit } from '../tokens/metadata';
 import {
   decode,
   decodeCall,
@@ -172,15 +175,22 @@ export function withKnown(contract?: Contract): Entry[] {
 export const abiOf = async (address: string | null): Promise<Entry[]> =>
   withKnown(address ? await contractAt(address) : undefined);
 
-/** Names the error in a reverted call's output, and any errors that it wraps. Returns an empty string if no ABI has it. */
-export async function revertReason(abi: Entry[], output: string, depthLeft = 4): Promise<string> {
+const AMOUNT_ERRORS = /^(ERC20Insufficient(Balance|Allowance)|(Balance|Allowance)TooLow|PoolFull)$/;
+
+/**
+ * Names the error in a reverted call's output, and any errors that it wraps. Returns an empty string if no ABI has it.
+ * `unit` is that of the call's amounts.
+ */
+export async function revertReason(abi: Entry[], output: string, unit?: Unit, depthLeft = 4): Promise<string> {
   const decoded =
     decodeCall([...abi, ...KNOWN], output, { type: 'error' }) ??
     decodeCall(await savedEntries('error', output), output, { type: 'error' });
   if (!decoded) return '';
   for (const [i, value] of decoded.values.entries())
     if (value.type === 'bytes' && depthLeft)
-      value.text = (await revertReason(abi, decoded.raw[i] as string, depthLeft - 1)) || value.text;
+      value.text = (await revertReason(abi, decoded.raw[i] as string, unit, depthLeft - 1)) || value.text;
+    else if (value.type === 'uint256' && unit?.decimals !== undefined && AMOUNT_ERRORS.test(decoded.entry.name))
+      value.text = formatAmount(decoded.raw[i] as bigint, { symbol: cut(unit.symbol, 16), decimals: unit.decimals });
   return describeError(decoded);
 }
 
@@ -192,11 +202,11 @@ export async function recipientOf({ to, path }: TransactionSummary): Promise<str
 }
 
 /** An error of a call that reverted gets the contract's own words. */
-export async function explained<Answer>(asked: Promise<Answer>, abi: Entry[]): Promise<Answer> {
+export async function explained<Answer>(asked: Promise<Answer>, abi: Entry[], unit?: Unit): Promise<Answer> {
   try {
     return await asked;
   } catch (error) {
-    const reason = error instanceof ApiError && (await revertReason(abi, error.data));
+    const reason = error instanceof ApiError && (await revertReason(abi, error.data, unit));
     throw reason ? new Error(reason) : error;
   }
 }

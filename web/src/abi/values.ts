@@ -81,11 +81,18 @@ export function parseAddress(typed: string): string {
   return address;
 }
 
-function plainValue(type: string, text: string): Value {
+/** Replaces the usual syntax of unsigned integers. */
+export type UintParser = (text: string) => bigint;
+
+function parseInteger(text: string): bigint {
+  const negativeHex = /^-(0x[\da-f]+)$/i.exec(text.trim());
+  return negativeHex ? -BigInt(negativeHex[1]) : wholeNumber(text.trim().replace(/eth$/i, 'ether'));
+}
+
+function plainValue(type: string, text: string, parseUint: UintParser): Value {
   const [, unsigned, bits] = /^(u?)int(\d+)$/.exec(type) ?? [];
   if (bits) {
-    const negativeHex = /^-(0x[\da-f]+)$/i.exec(text.trim());
-    const number = negativeHex ? -BigInt(negativeHex[1]) : wholeNumber(text.trim().replace(/eth$/i, 'ether'));
+    const number = unsigned ? parseUint(text) : parseInteger(text);
     if (number !== (unsigned ? BigInt.asUintN : BigInt.asIntN)(Number(bits), number))
       throw new Error(t(`out of range for ${type}`, `超出 ${type} 的范围`));
     return number;
@@ -139,12 +146,17 @@ function partsIn(parameter: Parameter, text: string): string[] {
 }
 
 /** Throws an error that names the place, like orders[2].price. */
-export function valueOf(parameter: Parameter, typed: Typed, place = parameter.name || parameter.type): Value {
+export function valueOf(
+  parameter: Parameter,
+  typed: Typed,
+  parseUint: UintParser = parseInteger,
+  place = parameter.name || parameter.type,
+): Value {
   const list = itemsOf(parameter),
     members = list ? undefined : parameter.components;
   let parts: Typed[];
   try {
-    if (!list && !members) return plainValue(typeOf(parameter), typeof typed === 'string' ? typed : '\0');
+    if (!list && !members) return plainValue(typeOf(parameter), typeof typed === 'string' ? typed : '\0', parseUint);
     parts = typeof typed === 'string' ? partsIn(parameter, typed.trim()) : typed;
     const length = list ? (list.length ?? parts.length) : members?.length;
     if (parts.length !== length)
@@ -155,7 +167,9 @@ export function valueOf(parameter: Parameter, typed: Typed, place = parameter.na
     throw new Error(`${place}: ${(error as Error).message}`, { cause: error });
   }
   return parts.map((part, i) =>
-    list ? valueOf(list.item, part, `${place}[${i}]`) : valueOf(members![i], part, `${place}.${members![i].name || i}`),
+    list
+      ? valueOf(list.item, part, parseUint, `${place}[${i}]`)
+      : valueOf(members![i], part, parseUint, `${place}.${members![i].name || i}`),
   );
 }
 

@@ -3,7 +3,7 @@
 // What is known of the node at each moment. A tab that is seen asks once a second; a hidden one does not ask.
 import { computed, ref, shallowRef, watch } from 'vue';
 import { withChecksum } from '../abi/checksum';
-import { messageOf, short, visible } from '../text/format';
+import { cut, messageOf, short, visible } from '../text/format';
 import {
   ApiError,
   askForLogin,
@@ -55,8 +55,20 @@ export const link = (path: string, of = group.value): string => `/${encodeURICom
 /** Writes each address in a text with the group's checksum, so that a typo in a copy is detected. */
 export const checksummed = (text: string): string =>
   text.replace(/\b0x([\da-f]{40})\b/gi, (_, digits) => `0x${withChecksum(digits, Boolean(status.value?.is_sm))}`);
-export const nameOf = (address: string): string =>
-  visible(labels.value.get(address.toLowerCase()) ?? short(checksummed(address)));
+const labelCounts = computed(() => {
+  const counts = new Map<string, number>();
+  for (const label of labels.value.values()) counts.set(label, (counts.get(label) ?? 0) + 1);
+  return counts;
+});
+
+/** Returns the label, with the start of the address if other addresses have that label too. */
+export function nameOf(address: string): string {
+  const label = labels.value.get(address.toLowerCase());
+  if (label === undefined) return short(checksummed(address));
+  return labelCounts.value.get(label) === 1
+    ? visible(label)
+    : `${cut(visible(label), 20)} ${checksummed(address).slice(0, 10)}`;
+}
 
 export const callGroup = <Answer>(method: string, given: Arguments = {}): Promise<Answer> =>
   call(method, { group: group.value, ...given });
@@ -119,7 +131,15 @@ export async function readSession(): Promise<void> {
 }
 
 let readFor = '',
-  startedMs = 0;
+  startedMs = 0,
+  roleReadAt = Date.now();
+
+/** An administrator may change the role of a user who has a tab open. */
+async function noticeNewRole(): Promise<void> {
+  if (Date.now() - roleReadAt < 10_000) return;
+  roleReadAt = Date.now();
+  if ((await fetchSession()).role !== session.value?.role) generation.value++;
+}
 
 export async function refresh(): Promise<void> {
   try {
@@ -138,6 +158,7 @@ export async function refresh(): Promise<void> {
     isStatusOld.value = isHidden.value;
     if (isNew || Date.now() - labelsReadAt > 60_000) await readLabels().catch(() => undefined);
     readFor = wanted;
+    await noticeNewRole();
   } catch (error) {
     readFor = '';
     statusError.value = messageOf(error);

@@ -125,6 +125,14 @@ export interface LogEntry {
   data_size: number;
 }
 
+/** What a call asks its recipient, a token, to pay. The zero address mints or burns. */
+export interface RequestedPayment {
+  from: string;
+  to: string;
+  amount: string;
+  reference: string;
+}
+
 /** Of one that waits, `block` is null and the members after it are missing. */
 export interface TransactionSummary {
   hash: string;
@@ -134,6 +142,7 @@ export interface TransactionSummary {
   value: string;
   input: string;
   authorization_count: number;
+  requested_payments?: RequestedPayment[]; // A list has at most two.
   block: number | null;
   reported_failures: number;
   time_ms: number;

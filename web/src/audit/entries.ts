@@ -38,9 +38,13 @@ export async function findEntries(
   isCurrent = (): boolean => true,
 ): Promise<Found> {
   const found: Found = { items: [], older: before, damaged_lines: 0 };
+  // The log has an action's name, not the words that the page shows for it.
+  const isTyped = (words: string): boolean => words.toLowerCase() === String(filter.text).toLowerCase();
+  const action = Object.keys(ACTIONS).find(name => ACTIONS[name].some(isTyped));
   for (let i = 0; i < REQUESTS_MAX && found.items.length < wanted && isCurrent(); i++) {
     const page = await call<Found>('audit-search', {
       ...filter,
+      text: action ?? filter.text,
       before: found.older,
       count: wanted - found.items.length,
     });

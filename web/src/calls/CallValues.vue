@@ -7,21 +7,20 @@ import { UINT256_MAX } from '../abi/values';
 import { useQuery } from '../api/query';
 import GuessNote from '../components/GuessNote.vue';
 import ValueList from '../components/ValueList.vue';
+import AmountList from '../tokens/AmountList.vue';
 import { takesAmount } from '../tokens/amounts';
 import { unitOf } from '../tokens/metadata';
-import TokenAmount from '../tokens/TokenAmount.vue';
 
 const props = defineProps<{ token: string; call: Decoded }>();
-const amount = useQuery(async () => {
-  const { token, call } = props,
-    last = call.raw.at(-1) as bigint;
-  const isAmount = takesAmount(call.entry) && last !== UINT256_MAX && (await unitOf(token)).decimals !== undefined;
-  return isAmount ? { token, standard: 'ERC-20' as const, amount: last } : undefined;
+const amounts = useQuery(async () => {
+  const { token, call } = props;
+  if (!takesAmount(call.entry) || (await unitOf(token)).decimals === undefined) return [];
+  return (call.raw as unknown[]).flat(2).filter((one): one is bigint => typeof one === 'bigint' && one !== UINT256_MAX);
 }, [() => props.call]);
 </script>
 
 <template>
   <ValueList :values="call.values" />
-  <p v-if="amount.value" class="wraps">= <TokenAmount :of="amount.value" /></p>
+  <AmountList :token="token" :amounts="amounts.value ?? []" />
   <GuessNote :entry="call.entry" />
 </template>

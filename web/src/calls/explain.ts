@@ -11,6 +11,7 @@ import { web3 } from '../api/node';
 import type { LogEntry, Transaction } from '../api/types';
 import { messageOf } from '../text/format';
 import { t } from '../text/language';
+import { unitOfCall } from '../tokens/amounts';
 import { CALL_GAS } from '../tokens/metadata';
 import { framesInside, traceOf, type Frame, type Moment, type Trace } from './trace';
 import {
@@ -199,8 +200,9 @@ function originOfFailure(trace: Trace, frame: Frame): Frame {
 
 // Names the error of a failed call and, if it differs, that of the inner call where the failure started.
 async function reasonOf(step: Step, { at, trace }: Run, message = ''): Promise<string> {
+  const unit = await unitOfCall(step.to, step.data);
   const nameError = async (address: string | null, output = '0x'): Promise<string> =>
-    (await revertReason(await abiAt(address, at), output)) ||
+    (await revertReason(await abiAt(address, at), output, address === step.to ? unit : undefined)) ||
     (output === '0x' ? message : `${message} ${output.slice(0, 10)}`.trim());
   const origin = step.frame?.error ? originOfFailure(trace!, step.frame) : step.frame;
   if (!origin || origin === step.frame) return nameError(step.to, step.output);

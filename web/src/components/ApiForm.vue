@@ -32,7 +32,7 @@ const props = defineProps<{
   command?: (given: Arguments) => string;
   stored?: (name: string) => object | undefined; // Finds the record that the form would change.
 }>();
-const emit = defineEmits<{ done: [] }>();
+const emit = defineEmits<{ done: [sent: Arguments] }>();
 
 const initialOf = (field: FormField): string => field.first ?? [field.choices?.[0] ?? ''].flat()[0];
 const values = reactive(Object.fromEntries(props.fields.map(field => [field.name, initialOf(field)])));
@@ -68,7 +68,7 @@ const submit = (): Promise<void> =>
   action.run(async () => {
     const sent = given.value,
       answer = await change(props.method, sent);
-    emit('done');
+    emit('done', sent);
     for (const field of props.fields) if (field.type === 'password') values[field.name] = '';
     edited.clear();
     return { answer, given: sent };

@@ -13,9 +13,10 @@ import ProposedCalls from '../calls/ProposedCalls.vue';
 import { account } from '../keys/accounts';
 import { callWords, orderOf, type Order } from '../keys/send';
 import { t } from '../text/language';
-import { inBaseUnits, returnsAmount, suffixOf, takesAmount } from '../tokens/amounts';
-import { tokenAt } from '../tokens/metadata';
-import TokenAmount from '../tokens/TokenAmount.vue';
+import AmountHint from '../tokens/AmountHint.vue';
+import AmountList from '../tokens/AmountList.vue';
+import { hasSuffix, inBaseUnits, returnsAmount, takesAmount } from '../tokens/amounts';
+import { unitOf } from '../tokens/metadata';
 import { NButton } from '../ui';
 import CutOffNote from './CutOffNote.vue';
 import ErrorNote from './ErrorNote.vue';
@@ -32,18 +33,15 @@ const typed = shallowRef<Typed[]>(props.entry.inputs.map(one => blank(one))),
 const EVENTS_MAX = 10;
 const action = useAction<Shown[]>([typed, () => account.value?.address]);
 
-const token = useQuery(async () =>
-  takesAmount(props.entry) || returnsAmount(props.entry) ? tokenAt(props.address) : null,
-);
+const isPayment = takesAmount(props.entry);
+const hasIntegers = props.entry.inputs.some(one => typeOf(one).includes('uint'));
+const token = useQuery(async () => (hasIntegers || returnsAmount(props.entry) ? unitOf(props.address) : undefined));
 const unit = computed(() => (token.value?.decimals === undefined ? undefined : token.value));
-const amountIndex = takesAmount(props.entry) ? props.entry.inputs.length - 1 : -1;
 
-const valueAt = (i: number): Value =>
-  valueOf(
-    props.entry.inputs[i],
-    unit.value && i === amountIndex ? inBaseUnits(String(typed.value[i]), unit.value) : typed.value[i],
-  );
-const values = (): Value[] => props.entry.inputs.map((_, i) => valueAt(i));
+// Any integer of a token's function may be an amount.
+const parseUint = (text: string): bigint => inBaseUnits(text, unit.value);
+const values = (): Value[] =>
+  props.entry.inputs.map((one, i) => valueOf(one, typed.value[i], unit.value || isPayment ? parseUint : undefined));
 const asked = (): unknown[] => [
   { from: account.value?.address, to: props.address, data: encodeCall(props.entry, values()) },
   'latest',
@@ -61,12 +59,20 @@ const ask = (): Promise<void> =>
 // Output that does not match the ABI is an error of the transaction.
 const checkOutput = ({ output }: Transaction): Shown[] => (output === '0x' ? [] : valuesIn(output));
 
-const amount = computed(() => {
-  try {
-    return valueAt(amountIndex) as bigint;
-  } catch {
-    return undefined;
-  }
+const amounts = computed(() => {
+  const found: bigint[] = [];
+  const collect = (text: string): bigint => {
+    const amount = parseUint(text);
+    if (unit.value && (isPayment || hasSuffix(text, unit.value))) found.push(amount);
+    return amount;
+  };
+  for (const [i, one] of props.entry.inputs.entries())
+    try {
+      valueOf(one, typed.value[i], collect);
+    } catch {
+      /* Sending reports the mistake. */
+    }
+  return found;
 });
 
 const data = computed(() => {
@@ -105,18 +111,8 @@ if (onlyReads(props.entry) && !props.entry.inputs.length) watch(() => account.va
       :name="one.name || String(i)"
       :model-value="typed[i]"
       @update:model-value="typed = typed.with(i, $event)" />
-    <p v-if="unit && amountIndex >= 0" class="wraps" data-preview>
-      <template v-if="amount !== undefined"
-        >= <TokenAmount :of="{ token: address, standard: 'ERC-20', amount }" />
-        <br />
-      </template>
-      <span class="faint">{{
-        t(
-          `Enter an amount such as “12 ${suffixOf(unit)}”. A plain number is in base units (1 token = 10^${unit.decimals} base units).`,
-          `请输入金额，如“12 ${suffixOf(unit)}”。纯数字按最小单位计，1 个代币等于 10^${unit.decimals} 个最小单位。`,
-        )
-      }}</span>
-    </p>
+    <AmountList :token="address" :amounts="amounts" data-preview />
+    <AmountHint v-if="unit && isPayment" :unit="unit" />
     <TextField
       v-if="entry.stateMutability === 'payable'"
       v-model="wei"
@@ -131,9 +127,10 @@ if (onlyReads(props.entry) && !props.entry.inputs.length) watch(() => account.va
       <SameAs v-if="same" v-bind="same" />
       <div aria-live="polite" data-answer>
         <ValueList v-if="action.value" :values="action.value" />
-        <p v-if="action.value && unit && returnsAmount(entry)" class="wraps">
-          = <TokenAmount :of="{ token: address, standard: 'ERC-20', amount: BigInt(action.value[0].text) }" />
-        </p>
+        <AmountList
+          v-if="action.value && unit && returnsAmount(entry)"
+          :token="address"
+          :amounts="[BigInt(action.value[0].text)]" />
       </div>
     </template>
     <SendButton v-else v-slot="{ transaction }" :button="t('Send', '发送')" :order="order" :after="checkOutput">

@@ -90,6 +90,14 @@ const charts = computed(() =>
         :shows-lowest="['peers', 'disk_free_bytes'].includes(name)"
         :seconds="seconds" />
     </div>
+    <p v-if="!only && seconds > 3_600" class="faint">
+      {{
+        t(
+          'Each point covers a longer period. Rates are averaged over it, which flattens short peaks, and connected members show its lowest number.',
+          '每个点代表一段较长的时间。速率取该时段的平均值，短时峰值会被拉平；已连接节点数取该时段的最小值。',
+        )
+      }}
+    </p>
   </div>
 </template>
 

@@ -16,6 +16,7 @@ import { account } from '../keys/accounts';
 import { decided, submit, type Order, type Submitted } from '../keys/send';
 import { short } from '../text/format';
 import { t } from '../text/language';
+import { unitOfCall } from '../tokens/amounts';
 import { NButton } from '../ui';
 import ErrorNote from './ErrorNote.vue';
 import SameAs from './SameAs.vue';
@@ -62,9 +63,10 @@ const sameRequest = computed(() => {
 });
 
 async function check(order: Order, found: Transaction): Promise<void> {
-  if (found.status !== 0)
-    throw new Error((await revertReason(order.abi ?? (await abiOf(found.to)), found.output)) || found.message);
-
+  if (found.status !== 0) {
+    const abi = order.abi ?? (await abiOf(found.to));
+    throw new Error((await revertReason(abi, found.output, await unitOfCall(order.to, order.data))) || found.message);
+  }
   const rejection = order.answersCode && describeReturnCode(found.output);
   if (rejection) throw new Error(rejection);
   const doubt = doubtAbout(await explainTransaction(found, await recipientOf(found)));

@@ -12,8 +12,10 @@ import type { TransactionSummary } from '../api/types';
 import { changeOf, signedCoins, type HistoryItem, type HistoryPage } from '../explorer/coins';
 import { useFilters } from '../explorer/filters';
 import ListFilters from '../explorer/ListFilters.vue';
-import { coins, count, cut, short, time, timeHeading, visible } from '../text/format';
+import { coins, count, cut, isoTime, short, time, timeHeading, visible } from '../text/format';
 import { t } from '../text/language';
+import PaymentPhrase from '../tokens/PaymentPhrase.vue';
+import { requestedTransfersOf, type Transfer } from '../tokens/transfers';
 import AddressLink from './AddressLink.vue';
 import DataTable from './DataTable.vue';
 import ExportButton from './ExportButton.vue';
@@ -42,20 +44,29 @@ const methods = useQuery(async () => new Map(await Promise.all((pages.query.valu
   on: [() => pages.query.value],
 });
 
+async function paymentsOf(one: TransactionSummary): Promise<[string, Transfer[]]> {
+  const hadNoEffect = one.status === 0 && one.event_count === 0;
+  return [one.hash, hadNoEffect ? [] : await requestedTransfersOf(one)];
+}
+const payments = useQuery(async () => new Map(await Promise.all((page.value?.items ?? []).map(paymentsOf))), [], {
+  on: [page],
+});
+
 const HEADS = ['hash', 'block', 'time', 'from', 'to', 'method', 'wei', 'status'];
 const ACCOUNT_HEADS = ['received_wei', 'paid_wei', 'fee_wei'];
 const heads = computed(() => (props.of?.address ? [...HEADS, ...ACCOUNT_HEADS] : HEADS));
 
-function amountCells({ coins: amounts }: HistoryItem): string[] {
+/** Amounts that are not indexed stay empty. */
+function amountCells({ coins: amounts }: HistoryItem): unknown[] {
   if (amounts === undefined) return [];
-  return amounts ? [amounts.received, amounts.paid, amounts.fee] : ACCOUNT_HEADS.map(() => 'unknown');
+  return amounts ? [amounts.received, amounts.paid, amounts.fee].map(BigInt) : ['', '', ''];
 }
 
 /** The rows that follow the oldest transaction, so that the amounts add up to the balance or say why they do not. */
 function closingRows(last: HistoryPage): unknown[][] {
   if (last.older !== null) return [];
   const wei = openingOf(last);
-  const row = (block: unknown, method: string, amounts: string[]): unknown[] => [
+  const row = (block: unknown, method: string, amounts: unknown[]): unknown[] => [
     '',
     block,
     '',
@@ -67,14 +78,8 @@ function closingRows(last: HistoryPage): unknown[][] {
     ...amounts,
   ];
   return [
-    ...(wei ? [row(0, 'genesis', [wei, '0', '0'])] : []),
-    ...(last.coin_gaps ?? []).map(gap =>
-      row(
-        gap.join(' to '),
-        'not indexed',
-        ACCOUNT_HEADS.map(() => 'unknown'),
-      ),
-    ),
+    ...(wei ? [row(0, 'genesis', [BigInt(wei), 0, 0])] : []),
+    ...(last.coin_gaps ?? []).map(([first, end]) => row(first, `not indexed up to block ${end}`, ['', '', ''])),
   ];
 }
 
@@ -82,11 +87,11 @@ const rowsOf = async (one: HistoryItem): Promise<unknown[][]> => [
   [
     one.hash,
     one.block,
-    new Date(one.time_ms).toISOString(),
+    isoTime(one.time_ms),
     one.from,
     one.to,
     (await methodOf(one))[1],
-    one.value,
+    BigInt(one.value),
     one.status,
     ...amountCells(one),
   ],
@@ -142,6 +147,10 @@ const rowsOf = async (one: HistoryItem): Promise<unknown[][]> => [
               ? t('Coin transfer', '原生币转账')
               : cut(visible(methods.value?.get(one.hash) ?? '…'), 32)
         }}</span>
+        <p v-for="(payment, i) in payments.value?.get(one.hash)" :key="i" class="wraps" data-payment>
+          <PaymentPhrase v-if="i === 0" :of="payment" :sender="one.from" is-brief />
+          <span v-else class="faint">{{ t('and more', '及其他付款') }}</span>
+        </p>
       </td>
       <td v-if="one.coins" data-change>
         {{ signedCoins(changeOf(one.coins)) }}

@@ -5,7 +5,7 @@ import { computed, onActivated, ref, watch } from 'vue';
 import { useAction } from '../api/query';
 import ErrorNote from '../components/ErrorNote.vue';
 import { visible } from '../text/format';
-import { t } from '../text/language';
+import { introduced, t } from '../text/language';
 import { NButton } from '../ui';
 import {
   discardDraft,
@@ -79,7 +79,7 @@ onActivated(refreshView);
         <a v-if="problem.line" href="#/file" @click.prevent="showProblem">{{
           t(`Line ${problem.line}`, `第 ${problem.line} 行`)
         }}</a>
-        {{ visible(problem.text) }}
+        {{ introduced('此处配置有问题。', visible(problem.text)) }}
       </p>
       <div v-if="isStale" class="note warning stack" role="alert">
         <p v-if="draft.text === undefined">

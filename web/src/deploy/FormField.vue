@@ -3,7 +3,7 @@
 <script setup lang="ts">
 import { computed } from 'vue';
 import { cut, visible } from '../text/format';
-import { t } from '../text/language';
+import { introduced, t } from '../text/language';
 import { NInput } from '../ui';
 import { baseSections, headersOf, nameOf, sections, setValue, view } from './draft';
 import type { Field } from './schema';
@@ -73,7 +73,7 @@ function update(text: string): void {
       <slot />
     </div>
     <small v-if="problem" :class="problem.is_error ? 'bad' : 'caution'" data-problem>{{
-      visible(problem.text.replace(`[${header}] `, ''))
+      introduced('此处配置有问题。', visible(problem.text.replace(`[${header}] `, '')))
     }}</small>
     <small v-else-if="original && value !== original" class="faint">
       {{ t('was', '原值') }} {{ visible(cut(original, 60)) }}

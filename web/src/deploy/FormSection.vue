@@ -3,7 +3,7 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue';
 import { visible } from '../text/format';
-import { t } from '../text/language';
+import { introduced, t } from '../text/language';
 import { NButton, NInput } from '../ui';
 import { nameOf, removeSection, sections, setValue, view } from './draft';
 import FormField from './FormField.vue';
@@ -66,7 +66,9 @@ function addSetting(): void {
           }" />
         <NButton attr-type="submit" :disabled="!newKey.trim()">{{ t('Add setting', '添加配置项') }}</NButton>
       </form>
-      <p v-if="problem && !isProblemAtField" class="note error" data-problem>{{ visible(problem.text) }}</p>
+      <p v-if="problem && !isProblemAtField" class="note error" data-problem>
+        {{ introduced('此处配置有问题。', visible(problem.text)) }}
+      </p>
     </div>
     <div class="actions">
       <NButton v-if="canFold" quaternary :aria-expanded="isOpen" @click="isOpen = !isOpen">{{

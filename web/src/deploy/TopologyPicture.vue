@@ -91,6 +91,7 @@ const noteOf = (frame: Frame): string =>
       </g>
     </svg>
   </div>
+  <p class="faint sideways">{{ t('Scroll sideways to see the whole picture.', '左右滑动可查看完整拓扑。') }}</p>
   <p class="row legend faint">
     <span
       v-for="[style, label] in [
@@ -107,6 +108,11 @@ const noteOf = (frame: Frame): string =>
 </template>
 
 <style scoped>
+@media (min-width: 800px) {
+  .sideways {
+    display: none;
+  }
+}
 .scrolls > svg {
   display: block;
   width: 100%;

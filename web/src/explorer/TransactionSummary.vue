@@ -10,29 +10,34 @@ import AddressLink from '../components/AddressLink.vue';
 import PathLink from '../components/PathLink.vue';
 import { coinAmount, cut, visible } from '../text/format';
 import { t } from '../text/language';
+import PaymentPhrase from '../tokens/PaymentPhrase.vue';
 import TokenAmount from '../tokens/TokenAmount.vue';
-import { transfersIn } from '../tokens/transfers';
+import type { Transfer } from '../tokens/transfers';
 
 const props = defineProps<{
   tx: Transaction;
+  made: Transfer[];
+  requested: Transfer[];
   method?: string;
   inner?: Explanation['inner'];
   hasNoCode?: boolean;
   isRejected?: boolean;
 }>();
 
-// A contract can emit any event, so a transfer describes the transaction only if the sender asked that token for one.
-const transfer = computed(() => {
-  const { from, to, value, event_count: eventCount, events = [] } = props.tx,
-    [first, second] = events.flatMap(transfersIn);
-  const isOnlyEffect = !second && value === '0' && events.length === eventCount;
-  return isOnlyEffect &&
-    ['transfer', 'transferFrom', 'safeTransferFrom'].includes(props.method ?? '') &&
-    first?.token === to &&
-    first.from === from
-    ? first
-    : undefined;
+// A contract can emit any event, so transfers describe the transaction only if the sender asked that token for them.
+const payments = computed(() => {
+  const { from, to, value, block, requested_payments: requested } = props.tx;
+  if (value !== '0' || props.hasNoCode) return [];
+  if (block === null || hasFailed.value) return props.requested;
+  const payers = requested?.map(one => one.from) ?? (props.method === 'safeTransferFrom' ? [from] : []);
+  const areRequested =
+    props.made.length === payers.length && props.made.every((one, i) => one.token === to && one.from === payers[i]);
+  return areRequested ? props.made : [];
 });
+const total = computed(() => ({
+  ...payments.value[0],
+  amount: payments.value.reduce((sum, one) => sum + one.amount, 0n),
+}));
 const hasFailed = computed(() => Boolean(props.tx.status || props.isRejected || builtInRejection(props.tx)));
 const amount = computed(() => coinAmount(BigInt(props.tx.value)));
 const level = computed(() => {
@@ -48,14 +53,23 @@ function verb(base: string, past: string, chinese: string): string {
   if (props.tx.block === null) return t(`is waiting to ${base}`, `正在等待${chinese}`);
   return hasFailed.value ? t(`failed to ${base}`, `未能${chinese}`) : t(past, `${chinese}了`);
 }
+
+function verbOf({ from, to }: Transfer): string {
+  if (!BigInt(from)) return verb('mint', 'minted', '铸造');
+  return BigInt(to) ? verb('send', 'sent', '发送') : verb('burn', 'burned', '销毁');
+}
 </script>
 
 <template>
   <p class="note" :class="level" data-summary>
     <AddressLink :address="tx.from" />{{ ' ' }}
-    <template v-if="transfer">
-      {{ t('sent', '发送了') }} <TokenAmount :of="transfer" /> {{ t('to', '给') }}
-      <AddressLink :address="transfer.to" />
+    <template v-if="payments.length === 1">
+      {{ verbOf(payments[0]) }} <PaymentPhrase :of="payments[0]" :sender="tx.from" />
+    </template>
+    <template v-else-if="payments.length">
+      {{ verb('send', 'sent', '发送') }}
+      {{ t(`${payments.length} payments, in total`, `${payments.length} 笔付款，合计`) }}
+      <TokenAmount :of="total" />
     </template>
     <template v-else-if="tx.created">
       {{ t('deployed the contract', '部署了合约') }} <AddressLink :address="tx.created" />

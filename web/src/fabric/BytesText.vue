@@ -10,7 +10,7 @@ defineProps<{ of: ShownBytes }>();
 
 <template>
   <span v-if="of.bytes === 0" class="faint">{{ t('empty', '空') }}</span>
-  <span v-else class="mono content">{{ visible(of.text) }}</span>
+  <span v-else class="mono content">{{ visible(of.text, false) }}</span>
   <span v-if="of.is_hex" class="faint remark">{{ t('hex', '十六进制') }}</span>
   <span v-if="of.is_cut" class="faint remark">{{ t(`… ${bytes(of.bytes)} in total`, `… 共 ${bytes(of.bytes)}`) }}</span>
 </template>

@@ -11,6 +11,7 @@ import ErrorNote from '../components/ErrorNote.vue';
 import PageTurner from '../components/PageTurner.vue';
 import SameAs from '../components/SameAs.vue';
 import TextField from '../components/TextField.vue';
+import { useQueryParameter } from '../explorer/filters';
 import { count, cut, short, time, visible } from '../text/format';
 import { t } from '../text/language';
 import { NButton } from '../ui';
@@ -20,8 +21,8 @@ import { causeOf } from './words';
 
 const props = defineProps<{ channel: string; blocks: number; block?: number }>();
 const METHOD = 'channel-transactions';
-const typed = ref(''),
-  id = ref(''),
+const id = useQueryParameter('id'),
+  typed = ref(id.value),
   isInvalidOnly = ref(false);
 const given = (): Arguments => ({
   channel: props.channel,
@@ -34,8 +35,11 @@ watch(
   () => props.blocks,
   () => pages.trail.value.length || pages.query.reload(),
 );
+watch(id, text => {
+  typed.value = text;
+});
 watch(typed, text => {
-  if (!text) id.value = '';
+  if (!text && id.value) id.value = '';
 });
 
 function emptyText(): string {

@@ -6,7 +6,7 @@ import { userChanges } from '../api/client';
 import { session, status } from '../api/node';
 
 export type Account = { address: string; name: string } & (
-  | { kind: 'browser'; secret: string; from?: string } // `from`: as the commands call it
+  | { kind: 'browser'; secret: string; from?: string; isUnsaved?: boolean } // `from`: as the commands call it
   | { kind: 'wallet' }
   | { kind: 'signer'; url: string; token: string }
 );
@@ -29,6 +29,10 @@ watch(
   },
   { flush: 'sync' },
 );
+
+addEventListener('beforeunload', event => {
+  if (added.value.some(one => one.kind === 'browser' && one.isUnsaved)) event.preventDefault();
+});
 
 export const accounts = computed(() => {
   const tests = session.value?.is_development

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
 // Keys from the files that people have, and keystores of Ethereum's wallets (Web3 Secret Storage, version 3).
+import { N } from 'ethers/constants';
 import { computeAddress } from 'ethers/transaction';
 import { decodeBase64, hexlify } from 'ethers/utils';
 import { decryptKeystoreJson, encryptKeystoreJson } from 'ethers/wallet';
@@ -34,7 +35,11 @@ function secretInPem(pem: string): string {
 /** From PEM, a keystore, or 64 hex digits. */
 export async function secretIn(text: string, password: string): Promise<string> {
   const given = text.trim();
-  if (/^(0x)?[\da-f]{64}$/i.test(given)) return `0x${given.slice(-64).toLowerCase()}`;
+  if (/^(0x)?[\da-f]{64}$/i.test(given)) {
+    const secret = `0x${given.slice(-64).toLowerCase()}`;
+    if (BigInt(secret) > 0n && BigInt(secret) < N) return secret;
+    throw new Error(t('this number is not a valid secp256k1 private key', '该数值不是有效的 secp256k1 私钥'));
+  }
   if (given.includes('-----BEGIN')) return secretInPem(given);
   if (given.startsWith('{')) return (await decryptKeystoreJson(given, password)).privateKey;
   throw new Error(t('expected a PEM file, a keystore or 64 hex digits', '请提供 PEM、keystore 或 64 位十六进制私钥'));

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
 // From what a form wants to a decided transaction.
-import { randomBytes, SigningKey } from 'ethers/crypto';
+import { keccak256, randomBytes, SigningKey } from 'ethers/crypto';
 import { Transaction as Envelope } from 'ethers/transaction';
 import { hexlify, toQuantity } from 'ethers/utils';
 import { encodeCall, signatureOf, type Entry } from '../abi/coding';
@@ -12,6 +12,7 @@ import { command, groupOptions } from '../api/equivalents';
 import { callGroup, refresh, status, web3 } from '../api/node';
 import type { Transaction } from '../api/types';
 import { t } from '../text/language';
+import { unitOfCall } from '../tokens/amounts';
 import { fromOption, type Account } from './accounts';
 import { chooseFees, type Call } from './fees';
 import { signNative, type NativeCall } from './native';
@@ -134,7 +135,8 @@ function adviceFor(id?: PaymentId): string {
 async function sendSigned(transaction: string, native: boolean, id?: PaymentId): Promise<Submitted> {
   const { hash } = await callGroup<{ hash: string }>('send', { transaction, native }).catch(error => {
     const isRejection = error instanceof ApiError && error.status >= 400 && error.status < 500;
-    throw isRejection ? error : new Error(`${error.message} ${adviceFor(id)}`);
+    const hashNote = native ? '' : ` ${t('Its hash is', '交易哈希为')} ${keccak256(transaction)}`;
+    throw isRejection ? error : new Error(`${error.message} ${adviceFor(id)}${hashNote}`);
   });
   return { hash, transaction, id };
 }
@@ -177,7 +179,8 @@ async function submitOnce(from: Account, order: Order, onSimulated?: () => void)
   if (first) return { hash: first, id, isRepeat: true };
   const asked = id && !status.value!.is_sm ? { ...call, accessList: id.accessList } : call;
   const abi = order.abi ?? (await abiOf(order.to ?? null));
-  const needed = BigInt(await explained(web3<string>('eth_estimateGas', asked), abi));
+  const unit = await unitOfCall(order.to, order.data);
+  const needed = BigInt(await explained(web3<string>('eth_estimateGas', asked), abi, unit));
   onSimulated?.();
   const { gas, price } = await chooseFees(asked, order.byPath ? needed + PATH_GAS : needed);
   id?.keep();

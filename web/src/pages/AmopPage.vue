@@ -25,7 +25,8 @@ interface Inbox {
 
 // The node's limits.
 const LISTENS_FOR_MS = 10_000,
-  MESSAGES_MAX = 50;
+  MESSAGES_MAX = 50,
+  SHOWN_BYTES_MAX = 4_096;
 const typed = ref(''),
   subscription = shallowRef<{ topic: string; listener: number }>(),
   isListening = ref(false);
@@ -69,7 +70,10 @@ const amop = (verb: string, options: string[], ...words: unknown[]): string =>
   command('amop', verb, '--rpc', `http://${session.value?.native}`, ...options, '--', ...words.map(String));
 const publishing = (given: Arguments): string =>
   amop('publish', given.all === 'true' ? ['--all'] : [], given.topic ?? 'TOPIC', given.text ?? 'TEXT');
-const replyIn = (published: unknown): string | undefined => (published as { answer?: string }).answer;
+function replyIn(published: unknown): string | undefined {
+  const { answer } = published as { answer?: string };
+  return answer === 'received by the console' ? t(answer, '控制台已收到') : answer;
+}
 </script>
 
 <template>
@@ -109,7 +113,10 @@ const replyIn = (published: unknown): string | undefined => (published as { answ
         :empty="t('No messages yet.', '尚未收到消息。')">
         <tr v-for="(one, i) in messages.value?.items" :key="i">
           <td>{{ time(one.at_ms) }}</td>
-          <td class="wraps">{{ visible(one.text) }}</td>
+          <td class="wraps message">
+            {{ visible(one.size > SHOWN_BYTES_MAX ? one.text.replace(/\ufffd+$/, '') : one.text, false) }}
+            <span v-if="one.size > SHOWN_BYTES_MAX" class="tag warning">{{ t('truncated', '已截断') }}</span>
+          </td>
           <td>{{ bytes(one.size) }}</td>
         </tr>
       </DataTable>
@@ -149,3 +156,9 @@ const replyIn = (published: unknown): string | undefined => (published as { answ
     </section>
   </div>
 </template>
+
+<style scoped>
+td.message {
+  white-space: pre-line;
+}
+</style>

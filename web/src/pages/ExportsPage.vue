@@ -10,7 +10,7 @@ import ApiForm from '../components/ApiForm.vue';
 import DataTable from '../components/DataTable.vue';
 import ErrorNote from '../components/ErrorNote.vue';
 import { count, visible } from '../text/format';
-import { t } from '../text/language';
+import { introduced, t } from '../text/language';
 import { word } from '../text/words';
 
 type Exporter = Record<'name' | 'url' | 'phase', string> &
@@ -75,9 +75,9 @@ const fields = computed(() => [
         <td>{{ count(one.exported_block) }}</td>
         <td>{{ count(one.lag_blocks) }}</td>
         <td>{{ count(one.lag_seconds, 1) }}</td>
-        <td class="wraps" lang="en">
+        <td class="wraps">
           <div v-if="one.sink">{{ visible(`${one.source} → ${one.sink}`) }}</div>
-          <div v-if="one.error" class="bad">{{ visible(one.error) }}</div>
+          <div v-if="one.error" class="bad">{{ introduced('导出服务异常或无法访问。', visible(one.error)) }}</div>
         </td>
         <td>
           <ApiButton

@@ -30,10 +30,15 @@ const STATUSES = new Map(Object.entries({ active: '正常', locked: '已锁定',
 const wanted = ref(''),
   crl = useAction();
 const isUsable = computed(() => offers('ca-identities') && may('admin'));
-const registry = useQuery(
-  async () => (isUsable.value ? call<Registry>('ca-identities', { id: wanted.value.trim() || undefined }) : undefined),
-  [isUsable, wanted],
-);
+// The node finds only a whole ID, so the page filters its list for a part of one.
+async function findIdentities(): Promise<Registry> {
+  const id = wanted.value.trim(),
+    all = await call<Registry>('ca-identities');
+  const exact = id && all.is_truncated ? (await call<Registry>('ca-identities', { id })).items : [];
+  const others = all.items.filter(one => one.id.toLowerCase().includes(id.toLowerCase()) && one.id !== exact[0]?.id);
+  return { ...all, items: [...exact, ...others] };
+}
+const registry = useQuery(async () => (isUsable.value ? findIdentities() : undefined), [isUsable, wanted]);
 
 const heads = computed(() => [
   'ID',

@@ -2,6 +2,7 @@
 <!-- Copyright the Hanse authors -->
 <script setup lang="ts">
 import { ref } from 'vue';
+import { askForConsent } from '../api/client';
 import { command } from '../api/equivalents';
 import { session, status } from '../api/node';
 import { useAction } from '../api/query';
@@ -12,7 +13,7 @@ import ErrorNote from '../components/ErrorNote.vue';
 import FileField from '../components/FileField.vue';
 import SameAs from '../components/SameAs.vue';
 import TextField from '../components/TextField.vue';
-import { account, accounts, addAccount, added, chosenAddress, removeAccount } from '../keys/accounts';
+import { account, accounts, addAccount, added, chosenAddress, removeAccount, type Account } from '../keys/accounts';
 import { addressOf, keystoreOf, newSecret, secretIn } from '../keys/secrets';
 import { askSigner, wallet } from '../keys/send';
 import { download } from '../text/files';
@@ -34,11 +35,12 @@ const placeOf = (kind: string): string =>
       ? t('browser wallet', '浏览器钱包')
       : t('signing service', '签名服务');
 
-async function take(text: string, file?: string): Promise<void> {
+async function take(text: string, file?: string, isUnsaved = false): Promise<void> {
   const secret = await secretIn(text, password.value);
   addAccount({
     kind: 'browser',
     secret,
+    isUnsaved,
     address: addressOf(secret),
     name: file ?? t('key', '私钥'),
     from: file?.endsWith('.pem') ? file : undefined,
@@ -46,10 +48,21 @@ async function take(text: string, file?: string): Promise<void> {
   pasted.value = '';
 }
 
-const save = (secret: string): Promise<void> =>
+const save = (key: Account & { kind: 'browser' }): Promise<void> =>
   inBrowser.run(async () => {
     if (!password.value) throw new Error(t('Enter a keystore password first.', '请先输入 keystore 密码。'));
-    download(`${addressOf(secret)}.json`, await keystoreOf(secret, password.value));
+    download(`${key.address}.json`, await keystoreOf(key.secret, password.value));
+    key.isUnsaved = false;
+  });
+
+const remove = (one: Account): Promise<void> =>
+  inBrowser.run(async () => {
+    if (one.kind === 'browser' && one.isUnsaved)
+      await askForConsent(
+        t('This key has not been exported, so it will be lost.', '该私钥尚未导出，移除后将永久丢失。'),
+        ['irreversible'],
+      );
+    removeAccount(one.address);
   });
 
 const connectWallet = (): Promise<void> =>
@@ -93,14 +106,10 @@ const connectSigner = (): Promise<void> =>
               t('Use account', '使用此账户')
             }}</NButton>
             <template v-if="added.some(other => other.address === one.address)">
-              <NButton
-                v-if="one.kind === 'browser'"
-                size="small"
-                :disabled="inBrowser.isBusy"
-                @click="save(one.secret)">
+              <NButton v-if="one.kind === 'browser'" size="small" :disabled="inBrowser.isBusy" @click="save(one)">
                 {{ t('Export keystore', '导出 keystore') }}
               </NButton>
-              <NButton size="small" @click="removeAccount(one.address)">{{ t('Remove', '移除') }}</NButton>
+              <NButton size="small" @click="remove(one)">{{ t('Remove', '移除') }}</NButton>
             </template>
           </td>
         </tr>
@@ -114,14 +123,16 @@ const connectSigner = (): Promise<void> =>
           :label="t('Keystore password (for import and export)', 'keystore 密码（用于导入和导出）')"
           type="password" />
         <FileField :label="t('Key file (PEM or keystore)', '私钥文件（PEM 或 keystore）')" :take="take" />
-        <div class="row fields">
+        <form class="row fields" @submit.prevent="inBrowser.run(() => take(pasted))">
           <TextField
             v-model="pasted"
             :label="t('Private key (64 hex digits)', '私钥（64 位十六进制）')"
             type="password" />
-          <NButton @click="inBrowser.run(() => take(pasted))">{{ t('Import key', '导入私钥') }}</NButton>
-          <NButton @click="inBrowser.run(() => take(newSecret()))">{{ t('Generate key', '新建私钥') }}</NButton>
-        </div>
+          <NButton attr-type="submit">{{ t('Import key', '导入私钥') }}</NButton>
+          <NButton @click="inBrowser.run(() => take(newSecret(), undefined, true))">{{
+            t('Generate key', '新建私钥')
+          }}</NButton>
+        </form>
         <ErrorNote :error="inBrowser.error" />
         <SameAs :command="`${command('account', 'new')}\n${command('account', 'import', 'FILE')}`" />
         <h2 class="item">{{ t('Browser wallet', '浏览器钱包') }}</h2>

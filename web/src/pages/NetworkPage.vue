@@ -3,7 +3,7 @@
 <script setup lang="ts">
 import { computed } from 'vue';
 import { consoleCommand, request } from '../api/equivalents';
-import { callGroup, group, session } from '../api/node';
+import { callGroup, group, session, status } from '../api/node';
 import { useQuery } from '../api/query';
 import type { Network } from '../api/types';
 import DataTable from '../components/DataTable.vue';
@@ -13,6 +13,11 @@ import { bytes, count, short, visible } from '../text/format';
 import { t } from '../text/language';
 
 const network = useQuery(() => callGroup<Network>('network'), [], { everyMs: 3_000 });
+// The node lists its own gateway too.
+const peers = computed(() => {
+  const self = status.value?.members.find(one => one.is_self)?.id;
+  return network.value?.neighbours.filter(one => !one.nodes.some(node => node.id === self)) ?? [];
+});
 // The node omits counters that are zero. In a site, the gateway services count, and the node has no figures.
 const isCounted = computed(
   () =>
@@ -51,10 +56,10 @@ const troubles = computed(() =>
         </div>
         <DataTable
           :label="t('Peer connections', '节点连接')"
-          :count="network.value.neighbours.length"
+          :count="peers.length"
           :heads="[t('Nodes', '节点'), t('Address', '地址'), t('Certificate', '证书指纹')]"
           :empty="t('No peers connected.', '暂无节点连接。')">
-          <tr v-for="one in network.value.neighbours" :key="one.certificate + one.address">
+          <tr v-for="one in peers" :key="one.certificate + one.address">
             <td class="row">
               <span v-for="node in one.nodes" :key="node.group" class="tag">
                 {{ visible(node.name) }} · {{ node.group }}

@@ -34,9 +34,8 @@ function trust(text: string): void {
 const outcome = computed((): { facts?: Facts; members?: Members; refusal?: ProofError } => {
   if (!proof.value.trim() || !trusted.value) return {};
   try {
-    const members = new Members(
-      /^[0-9a-f\s]+$/i.test(trusted.value) ? genesisIn(proof.value, trusted.value) : trusted.value,
-    );
+    const fingerprint = /^(?:0x)?([\da-f\s]+)\.?$/i.exec(trusted.value)?.[1];
+    const members = new Members(fingerprint ? genesisIn(proof.value, fingerprint) : trusted.value);
     return { facts: members.verify(proof.value), members };
   } catch (error) {
     if (error instanceof ProofError) return { refusal: error };

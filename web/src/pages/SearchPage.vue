@@ -3,22 +3,27 @@
 <script setup lang="ts">
 import { computed, watch } from 'vue';
 import { RouterLink, useRoute, useRouter } from 'vue-router';
-import { callGroup, checksummed, group as currentGroup, link } from '../api/node';
+import { call } from '../api/client';
+import { callGroup, checksummed, group as currentGroup, link, offers } from '../api/node';
 import { useQuery } from '../api/query';
+import type { Page } from '../api/types';
 import DataTable from '../components/DataTable.vue';
 import ErrorNote from '../components/ErrorNote.vue';
 import LoadingRows from '../components/LoadingRows.vue';
+import { transactionLink } from '../fabric/links';
+import type { Channel, ChannelTransaction } from '../fabric/types';
 import { messageOf, visible } from '../text/format';
 import { t } from '../text/language';
 import { word } from '../text/words';
 import PaymentList from '../tokens/PaymentList.vue';
-import { findPayments, findTokens, type Payments } from '../tokens/search';
+import { findPayments, findTokens, SOURCES, type Payments } from '../tokens/search';
 
 interface Hit {
   kind: string;
   id: string | number;
   group: string;
   name: string;
+  place?: string;
 }
 interface Found {
   hits: Hit[];
@@ -28,7 +33,8 @@ interface Found {
 
 const route = useRoute(),
   router = useRouter();
-const placeOf = ({ kind, id, group }: Hit): string =>
+const placeOf = ({ kind, id, group, place }: Hit): string =>
+  place ??
   link(kind === 'node' ? 'nodes' : kind === 'path' ? `files?path=${encodeURIComponent(id)}` : `${kind}/${id}`, group);
 
 const LABELS_MAX = 25; // The node's limit.
@@ -46,6 +52,29 @@ async function addTokens(found: Found, text: string): Promise<void> {
   }
 }
 
+// A reference can look like anything: a number, a path or an address.
+async function addPayments(found: Found, text: string): Promise<void> {
+  try {
+    const payments = await findPayments(text);
+    const isExact = found.hits.length > 0 && /^(0x)?[\da-f]{40,}$/i.test(text);
+    if (SOURCES.some(source => payments[source].items.length || (payments[source].older && !isExact)))
+      found.payments = payments;
+  } catch (error) {
+    found.omissions.push(`${t('Payments were not searched:', '未搜索付款：')} ${messageOf(error)}`);
+  }
+}
+
+async function addFabricTransactions(found: Found, id: string): Promise<void> {
+  if (!offers('channels') || !/^[\da-f]{64}$/i.test(id)) return;
+  try {
+    for (const { channel } of (await call<Channel[]>('channels')).filter(one => one.peer))
+      for (const one of (await call<Page<ChannelTransaction>>('channel-transactions', { channel, id })).items)
+        found.hits.push({ kind: 'transaction', id, group: channel, name: '', place: transactionLink(channel, one) });
+  } catch (error) {
+    found.omissions.push(`${t('Channels were not searched:', '未搜索通道：')} ${messageOf(error)}`);
+  }
+}
+
 async function search(): Promise<Found> {
   const text = String(route.query.text ?? '');
   const found: Found = { hits: text ? await callGroup<Hit[]>('search', { text }) : [], omissions: [] };
@@ -53,14 +82,7 @@ async function search(): Promise<Found> {
   if (found.hits.length >= LABELS_MAX)
     found.omissions.push(t('More names may match. Enter a longer text.', '可能还有更多匹配的名称，请输入更长的文字。'));
   if (!/^(0x|\/|[#\d,]+$)/i.test(text)) await addTokens(found, text);
-  // A plain number or a name can also be a payment's reference.
-  if (!found.hits.length || !/^(0x|[/#]|[\da-f]{40})/i.test(text))
-    try {
-      const payments = await findPayments(text);
-      if (payments.items.length || payments.older) found.payments = payments;
-    } catch (error) {
-      found.omissions.push(`${t('Payments were not searched:', '未搜索付款：')} ${messageOf(error)}`);
-    }
+  await Promise.all([addFabricTransactions(found, text), addPayments(found, text)]);
   return found;
 }
 
@@ -91,8 +113,8 @@ watch(hits, found => {
         :heads="[t('Result', '结果'), t('Type', '类型'), t('Group', '群组')]"
         :empty="
           t(
-            'No results on this node. Check the hash, block number, name or payment reference.',
-            '本节点未找到结果，请检查哈希、块高、名称或付款附言。',
+            'No results on this node. Check the hash, block number, name, payment reference or payment ID.',
+            '本节点未找到结果，请检查哈希、块高、名称、付款附言或付款 ID。',
           )
         ">
         <tr v-for="hit in hits" :key="placeOf(hit) + hit.id">

@@ -35,6 +35,7 @@ import { download } from '../text/files';
 import { bytes, coins, count, cut, decimal, visible } from '../text/format';
 import { isChinese, t } from '../text/language';
 import TransactionTransfers from '../tokens/TransactionTransfers.vue';
+import { allTransfersOf, requestedTransfersOf } from '../tokens/transfers';
 import { NButton } from '../ui';
 
 const props = defineProps<{ hash: string }>();
@@ -70,6 +71,12 @@ const explained = useQuery(async () => {
   const shown = tx.value;
   return shown && explainTransaction(shown, await recipientOf(shown));
 }, [() => tx.value?.block, isChinese]);
+const transfers = useQuery(async () => {
+  const shown = tx.value;
+  return shown && { made: await allTransfersOf(shown), requested: await requestedTransfersOf(shown) };
+}, [() => tx.value?.block]);
+const made = computed(() => transfers.value?.made ?? []),
+  requested = computed(() => transfers.value?.requested ?? []);
 const explanation = computed(() => explained.value);
 const inner = computed(() => {
   if (!explained.error) return explanation.value?.inner;
@@ -93,6 +100,8 @@ const saveProof = (): Promise<void> =>
     <template v-if="tx">
       <TransactionSummary
         :tx="tx"
+        :made="made"
+        :requested="requested"
         :method="input?.entry.name"
         :inner="inner"
         :is-rejected="explanation?.root.outcome === 'failed'"
@@ -167,8 +176,10 @@ const saveProof = (): Promise<void> =>
               <PathLink :path="tx.path" />
             </dd>
           </template>
-          <dt>{{ t('Value', '金额') }}</dt>
-          <dd>{{ coins(tx.value) }}</dd>
+          <template v-if="tx.value !== '0' || !tx.requested_payments">
+            <dt>{{ t('Value', '金额') }}</dt>
+            <dd>{{ coins(tx.value) }}</dd>
+          </template>
           <dt>Gas</dt>
           <dd>
             {{ count(tx.gas_used) }}<template v-if="tx.gas_limit"> / {{ count(tx.gas_limit) }}</template>
@@ -190,7 +201,12 @@ const saveProof = (): Promise<void> =>
           :request="request('transaction', { group, hash: tx.hash })" />
       </section>
       <CoinMovements :tx="tx" />
-      <TransactionTransfers :tx="tx" />
+      <ErrorNote :error="transfers.error" />
+      <TransactionTransfers v-if="made.length" :title="t('Token transfers', '代币转账')" :transfers="made" />
+      <TransactionTransfers
+        v-else-if="requested.length && tx.status"
+        :title="t('Payments that were not made', '未完成的付款')"
+        :transfers="requested" />
       <AuthorizationList v-if="tx.authorization_count" :tx="tx" />
       <section v-if="explanation?.root.steps?.length || explanation?.root.isIncomplete" class="panel" data-inner-calls>
         <h2>{{ t('Inner calls', '内部调用') }}</h2>

@@ -1,7 +1,7 @@
 <!-- SPDX-License-Identifier: Apache-2.0 -->
 <!-- Copyright the Hanse authors -->
 <script setup lang="ts">
-import { call, setToken } from '../api/client';
+import { call, setToken, type Arguments } from '../api/client';
 import { consoleCommand } from '../api/equivalents';
 import { may, providers, session } from '../api/node';
 import { useQuery } from '../api/query';
@@ -21,6 +21,12 @@ const externalUsers = useQuery(
   async () => (may('admin') ? call<{ name: string; role: string; until_ms: number }[]>('external-users') : undefined),
   [() => may('admin')],
 );
+
+// A new password ends the user's sessions, also this one.
+async function logInAgain({ new_password: password }: Arguments): Promise<void> {
+  const login = await call<{ token: string }>('login', { name: session.value!.name, password }).catch(() => undefined);
+  await setToken(login?.token ?? null);
+}
 </script>
 
 <template>
@@ -35,7 +41,7 @@ const externalUsers = useQuery(
           { name: 'password', label: t('Current password', '当前密码'), type: 'password' },
           { name: 'new_password', label: t('New password', '新密码'), type: 'password' },
         ]"
-        @done="setToken(null)" />
+        @done="logInAgain" />
     </section>
     <p v-if="!may('admin')" class="note">
       {{ t('Viewing users requires the administrator role.', '查看用户需要管理员角色。') }}

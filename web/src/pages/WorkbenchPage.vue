@@ -19,7 +19,7 @@ import { readText } from '../text/files';
 import { cut, visible } from '../text/format';
 import { t } from '../text/language';
 import { NButton } from '../ui';
-import { compile, templates, type Compilation, type Compiled } from '../workbench/compiler';
+import { compile, isPackaged, templates, type Compilation, type Compiled } from '../workbench/compiler';
 import DeployForm from '../workbench/DeployForm.vue';
 import FileTabs from '../workbench/FileTabs.vue';
 import ProjectBar from '../workbench/ProjectBar.vue';
@@ -57,9 +57,7 @@ const problems = computed(
 );
 const problemsHere = computed(() => problems.value.filter(one => one.file === name.value));
 const outsideImports = computed(() =>
-  Object.keys(compilation.value?.sources ?? {}).filter(
-    file => !compiledFiles.value.has(file) && !file.startsWith('@openzeppelin/'),
-  ),
+  Object.keys(compilation.value?.sources ?? {}).filter(file => !compiledFiles.value.has(file) && !isPackaged(file)),
 );
 watch(deployed, () => history.replaceState({ ...history.state, deployed: deployed.value }, '')); // For the Back button.
 watch(project, () => {
@@ -110,6 +108,9 @@ const open = (choice: string): Promise<void> =>
       );
   });
 
+// In a closed list, each arrow key would choose a file, and so add it to the project.
+const showChoices = (event: Event): void => (event.target as HTMLSelectElement).showPicker();
+
 const run = (): Promise<void> =>
   compiling.run(async () => {
     const snapshot = files.value,
@@ -138,6 +139,7 @@ const save = (): Promise<void> =>
           model-value=""
           :label="t('Open a template or a saved file', '打开模板或已保存的文件')"
           :choices="choices"
+          @keydown.up.down.left.right.prevent="showChoices"
           @update:model-value="open" />
         <NButton type="primary" :disabled="compiling.isBusy" @click="run">{{
           compiling.isBusy ? t('Compiling…', '编译中…') : t('Compile', '编译')
@@ -170,8 +172,8 @@ const save = (): Promise<void> =>
       <p class="faint">
         {{
           t(
-            'You can import from @openzeppelin/contracts. Deploying shares the source with this console’s users.',
-            '可从 @openzeppelin/contracts 导入合约。部署后，本控制台的用户均可查看源码。',
+            'You can import from @openzeppelin/contracts and @hanse/contracts. Deploying shares the source with this console’s users.',
+            '可从 @openzeppelin/contracts 和 @hanse/contracts 导入合约。部署后，本控制台的用户均可查看源码。',
           )
         }}
         <a href="solc/LICENSE">{{ t('Compiler licence', '编译器许可证') }}</a>

@@ -111,7 +111,12 @@ const open = (index: number, commitment: string, more: bigint): Promise<void> =>
         {{ t('Highest revealed bid:', '已揭示的最高出价为') }} {{ count(chain.value.highest) }}
       </p>
     </template>
-    <ErrorNote :error="action.error || chain.error" />
+    <ErrorNote
+      :error="
+        action.error.includes('the amount does not match the commitment')
+          ? t(action.error, '合约拒绝了该请求：金额与承诺不符。')
+          : action.error || chain.error
+      " />
     <details>
       <summary>{{ t('Contract source', '合约源码') }}</summary>
       <pre tabindex="0">{{ source }}</pre>

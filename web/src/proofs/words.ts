@@ -2,10 +2,15 @@
 // Copyright the Hanse authors
 // What a proof says, or why it does not hold, in sentences. They are drawn as text; what others wrote passes through visible().
 import { type AccountFact, type Facts, fieldsOf, type Log, type RowFact, type Rule } from '@hanse/verifier';
-import { cut, visible } from '../text/format';
+import { coinAmount, cut, visible } from '../text/format';
 import { t } from '../text/language';
 
 const SHOWN_MAX = 2_000;
+// The hashes of no bytes, with Keccak-256 and with SM3.
+const NO_CODE = [
+  '0xc5d2460186f7233c927e7db2dcc703c0e500b653ca82273b7bfad8045d85a470',
+  '0x1ab21d8355cfa17f8e61194831e81a8f22bec8c728fefb747ed035eb5082aa2b',
+];
 
 const quoted = (text: string): string => `"${visible(cut(text, SHOWN_MAX)).replaceAll('"', '\\"')}"`;
 
@@ -19,11 +24,12 @@ function shown(hex: string): string {
 }
 
 function ofAccount({ address, exists, balance, nonce, code_hash, slots }: AccountFact, block: number): string[] {
+  const hasCode = !NO_CODE.includes(code_hash);
   return [
     exists
       ? t(
-          `After block ${block}, account ${address} had a balance of ${balance} wei, nonce ${nonce} and code hash ${code_hash}.`,
-          `区块 ${block} 之后，账户 ${address} 的余额为 ${balance} wei，nonce 为 ${nonce}，代码哈希为 ${code_hash}。`,
+          `After block ${block}, account ${address} had a balance of ${coinAmount(BigInt(balance))} (${balance} wei), nonce ${nonce} and ${hasCode ? `code hash ${code_hash}` : 'no code'}.`,
+          `区块 ${block} 之后，账户 ${address} 的余额为 ${coinAmount(BigInt(balance))}（${balance} wei），nonce 为 ${nonce}，${hasCode ? `代码哈希为 ${code_hash}` : '没有代码'}。`,
         )
       : t(`After block ${block}, account ${address} did not exist.`, `区块 ${block} 之后，账户 ${address} 不存在。`),
     ...slots.map(({ slot, value }) =>

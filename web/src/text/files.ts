@@ -45,12 +45,31 @@ export function download(name: string, content: BlobPart): void {
   setTimeout(() => URL.revokeObjectURL(href), 60_000);
 }
 
-// A spreadsheet would run a formula, round a long number, and take hex or leading zeros for a number.
-function cell(value: unknown): string {
+/** A cell that is a number however many digits it has, as a bigint is. */
+export class Quantity {
+  constructor(private readonly digits: string) {}
+  toString(): string {
+    return this.digits;
+  }
+}
+
+// A spreadsheet keeps 15 digits, and drops leading zeros.
+const isNumber = (value: unknown): boolean =>
+  typeof value !== 'string' || (/^(-?(0|[1-9]\d*)(\.\d+)?)?$/.test(value) && value.replace(/\D/g, '').length <= 15);
+
+// In a column of text, an apostrophe stops a spreadsheet from running a formula or reading a number.
+function cell(value: unknown, isText: boolean): string {
   const text = String(value ?? '');
-  const wouldChange =
-    typeof value === 'string' && /^\s*[=+\-@＝＋－＠]|^[\t\r\n]|^\d{16,}$|^[\d.]{17,}$|^0\d+$/.test(text);
+  const wouldChange = isText && /^\s*[=+\-@＝＋－＠]|^[\t\r\n]|^[\d.,]+(e[+-]?\d+)?$/i.test(text);
   return `"${wouldChange ? "'" : ''}${text.replaceAll('"', '""')}"`;
 }
 
-export const csv = (rows: unknown[][]): string => `\ufeff${rows.map(row => `${row.map(cell).join(',')}\r\n`).join('')}`;
+/** Each column is all numbers or all text, because a spreadsheet's sum would silently skip the text among numbers. */
+export function csv([heads, ...rows]: unknown[][]): string {
+  const isText = heads.map((_, i) => !rows.every(row => isNumber(row[i])));
+  const lines = [
+    heads.map(head => cell(head, true)),
+    ...rows.map(row => row.map((one, i) => cell(one, isText[i] ?? true))),
+  ];
+  return `\ufeff${lines.map(cells => `${cells.join(',')}\r\n`).join('')}`;
+}

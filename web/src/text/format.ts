@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
+import { formatAmount } from './amounts';
 import { isChinese, t } from './language';
 
 const locale = (): string => (isChinese.value ? 'zh-CN' : 'en-GB');
@@ -20,12 +21,9 @@ export function count(number: number | bigint | null | undefined, digits: 0 | 1 
     : number.toLocaleString(locale(), { maximumFractionDigits: digits });
 }
 
-/** Formats an amount of base units exactly. */
-export function decimal(amount: bigint, decimals: number): string {
-  const unit = 10n ** BigInt(decimals),
-    fraction = (amount % unit).toString().padStart(decimals, '0').replace(/0+$/, '');
-  return count(amount / unit) + (fraction && `.${fraction}`);
-}
+/** Formats coins or gas prices exactly, with thousands separators. */
+export const decimal = (amount: bigint, decimals: number): string =>
+  formatAmount(amount, { symbol: '', decimals }).replace(/^\d+/, whole => count(BigInt(whole)));
 
 export const coins = (wei: string): string => decimal(BigInt(wei), 18);
 export const coinAmount = (wei: bigint): string =>
@@ -40,6 +38,12 @@ export function bytes(size: number): string {
 export const time = (ms: number): string => new Date(ms).toLocaleString('sv-SE');
 export const timeWithZone = (ms: number): string =>
   new Date(ms).toLocaleString('sv-SE', { timeZoneName: 'shortOffset' });
+/** In the browser's zone too, so that a file has the days that were filtered: 2026-01-31T23:59:59.000+08:00. */
+export function isoTime(ms: number): string {
+  const offsetMs = -60_000 * new Date(ms).getTimezoneOffset(),
+    offset = new Date(Math.abs(offsetMs)).toISOString().slice(11, 16);
+  return new Date(ms + offsetMs).toISOString().replace('Z', (offsetMs < 0 ? '-' : '+') + offset);
+}
 /** The heading of a column of local times. */
 export const timeHeading = (): string => `${t('Time', '时间')} (${Intl.DateTimeFormat().resolvedOptions().timeZone})`;
 

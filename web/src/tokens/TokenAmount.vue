@@ -4,7 +4,8 @@
 import { RouterLink } from 'vue-router';
 import { checksummed, link, nameOf } from '../api/node';
 import { useQuery } from '../api/query';
-import { count, cut, decimal, visible } from '../text/format';
+import { formatAmount } from '../text/amounts';
+import { count, cut, visible } from '../text/format';
 import { t } from '../text/language';
 import { unitOf, type Unit } from './metadata';
 import type { Holding } from './transfers';
@@ -25,7 +26,7 @@ const unit = useQuery(
     <strong v-else-if="unit.value.decimals === undefined">
       {{ count(of.amount) }} {{ t('base units', '最小单位') }}
     </strong>
-    <strong v-else>{{ decimal(of.amount, unit.value.decimals) }}</strong>
+    <strong v-else>{{ formatAmount(of.amount, { symbol: '', decimals: unit.value.decimals }) }}</strong>
     {{ ' ' }}<bdi class="tag">{{ cut(visible(unit.value.symbol), 16) || of.standard }}</bdi>
     <template v-if="!isBrief">
       (<RouterLink :to="link(`address/${of.token}`)" :title="checksummed(of.token)">

@@ -3,7 +3,8 @@
 <script setup lang="ts">
 import { head } from '../api/node';
 import { useQuery, type Query } from '../api/query';
-import { count, cut, decimal, visible } from '../text/format';
+import { formatAmount } from '../text/amounts';
+import { count, cut, visible } from '../text/format';
 import { t } from '../text/language';
 import type { TokenTotals } from './balances';
 import { tokenAt, type Token } from './metadata';
@@ -39,7 +40,7 @@ const token: Query<Token | null> = useQuery(
       <template v-if="token.value.supply !== undefined">
         <dt>{{ t('Total supply', '发行总量') }}</dt>
         <dd>
-          {{ decimal(token.value.supply, token.value.decimals ?? 0)
+          {{ formatAmount(token.value.supply, { symbol: '', decimals: token.value.decimals ?? 0 })
           }}{{
             token.value.standard === 'ERC-20' && token.value.decimals === undefined ? t(' base units', ' 最小单位') : ''
           }}

@@ -2,6 +2,7 @@
 <!-- Copyright the Hanse authors -->
 <script setup lang="ts">
 import AddressLink from '../components/AddressLink.vue';
+import { cut, visible } from '../text/format';
 import { t } from '../text/language';
 import TokenAmount from './TokenAmount.vue';
 import type { Transfer } from './transfers';
@@ -19,4 +20,7 @@ defineProps<{ transfer: Transfer }>();
     <span v-else class="tag warning">{{ t('burned', '销毁') }}</span>
   </td>
   <td><TokenAmount :of="transfer" /></td>
+  <td class="wraps">
+    <bdi>{{ visible(cut(transfer.reference ?? '', 200)) }}</bdi>
+  </td>
 </template>

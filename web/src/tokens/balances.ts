@@ -3,7 +3,8 @@
 // Token balances from the node's index, which sums transfer events.
 import { callGroup } from '../api/node';
 import type { Page } from '../api/types';
-import { decimal } from '../text/format';
+import { formatAmount } from '../text/amounts';
+import { Quantity } from '../text/files';
 import { readOptionalAt, unitOf, type Standard } from './metadata';
 import type { Holding } from './transfers';
 
@@ -38,7 +39,11 @@ export const totalsOf = async (address: string): Promise<TokenTotals | undefined
 /** Returns the CSV columns id, amount and base_units. */
 export async function amountCells({ token, standard, id, amount }: Holding): Promise<unknown[]> {
   const decimals = standard === 'ERC-20' ? (await unitOf(token)).decimals : 0;
-  return [id?.toString(), decimals === undefined ? '' : decimal(amount, decimals).replaceAll(',', ''), String(amount)];
+  return [
+    id?.toString(),
+    decimals === undefined ? '' : new Quantity(formatAmount(amount, { symbol: '', decimals })),
+    amount,
+  ];
 }
 
 /** Returns the contract's own `balanceOf` at a block, or undefined if it cannot be read. */
@@ -74,7 +79,7 @@ export const balanceRows = async (one: Balance, { last_block: block }: Page<Bala
     (await unitOf(one.token)).symbol,
     ...(await amountCells(holdingOf(one))),
     block,
-    (await reportedBalance(one, block!))?.toString(),
+    await reportedBalance(one, block!),
   ],
 ];
 

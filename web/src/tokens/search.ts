@@ -6,21 +6,39 @@ import { cut } from '../text/format';
 import type { TokenTotals } from './balances';
 import { tokenNameOf, unitOf } from './metadata';
 
-export interface Payments {
+export interface Payment {
+  hash: string;
+  time_ms: number;
+  status: number;
+  token: string | null;
   reference: string;
-  items: {
-    hash: string;
-    time_ms: number;
-    token: string;
-    reference: string;
-    transfer: { from: string; to: string; amount: string } | null;
-  }[];
-  older: number | null;
-  first_block: number;
+  transfer: { from: string; to: string; amount: string } | null;
 }
 
-export async function findPayments(reference: string, before: number | null = null): Promise<Payments> {
-  return { ...(await callGroup<Payments>('payments', { reference, before })), reference };
+/** Events have the references of successful payments. Only transactions have failed payments and payment IDs. */
+export const SOURCES = ['events', 'transactions'] as const;
+export type Source = (typeof SOURCES)[number];
+export type Payments = Record<Source, Page<Payment>> & { reference: string };
+
+export async function findPayments(reference: string): Promise<Payments> {
+  const [events, transactions] = await Promise.all(
+    SOURCES.map(source => callGroup<Page<Payment>>('payments', { reference, source })),
+  );
+  return { reference, events, transactions };
+}
+
+export async function withOlderPayments(newer: Payments, source: Source): Promise<Payments> {
+  const { items, older: before } = newer[source];
+  const page = await callGroup<Page<Payment>>('payments', { reference: newer.reference, source, before });
+  return { ...newer, [source]: { ...page, items: [...items, ...page.items] } };
+}
+
+/** Lists the newest first. A payment whose ID is also its reference is listed once. */
+export function paymentsIn({ events, transactions }: Payments): Payment[] {
+  const logged = new Set(events.items.map(one => one.hash));
+  return [...events.items, ...transactions.items.filter(one => !logged.has(one.hash))].sort(
+    (a, b) => b.time_ms - a.time_ms,
+  );
 }
 
 const SEARCHED_MAX = 100; // Each token takes three contract calls.

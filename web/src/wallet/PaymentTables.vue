@@ -2,17 +2,18 @@
 <!-- Copyright the Hanse authors -->
 <script setup lang="ts">
 import { RouterLink } from 'vue-router';
-import { link } from '../api/node';
+import { callGroup, link } from '../api/node';
 import { useAction, useQuery, type Query } from '../api/query';
+import type { Block } from '../api/types';
 import AddressLink from '../components/AddressLink.vue';
 import DataTable from '../components/DataTable.vue';
 import ErrorNote from '../components/ErrorNote.vue';
 import { TokenState, type Hold } from '@hanse/wallet';
 import { download } from '../text/files';
-import { short, time, visible } from '../text/format';
+import { short, time, timeHeading, visible } from '../text/format';
 import { t } from '../text/language';
 import { NButton } from '../ui';
-import { formatAmount, translated, type OpenWallet } from './session';
+import { describeAmount, translated, type OpenWallet } from './session';
 
 const PAYMENTS_SHOWN = 10;
 
@@ -28,7 +29,12 @@ function useTokenQuery<Value>(read: (state: TokenState) => Promise<Value>): Quer
 const holds = useTokenQuery(state => props.wallet.holds(state));
 const payments = useTokenQuery(async state => {
   const latest = await state.latestPayments(PAYMENTS_SHOWN, props.wallet.account);
-  return latest.map(payment => props.wallet.tryDecrypt(payment));
+  return Promise.all(
+    latest.map(async payment => ({
+      ...props.wallet.tryDecrypt(payment),
+      timeMs: (await callGroup<Block>('block', { number: Number(payment.block) })).time_ms,
+    })),
+  );
 });
 const oldestBlock = useTokenQuery(state => state.oldestBlock());
 
@@ -67,7 +73,7 @@ const saveReceipt = (transaction: string): Promise<void> =>
         <td>{{ hold.id }}</td>
         <td><AddressLink :address="hold.from" /></td>
         <td><AddressLink :address="hold.to" /></td>
-        <td>{{ formatAmount(hold.amount, token) }}</td>
+        <td>{{ describeAmount(hold.amount, token) }}</td>
         <td><AddressLink :address="hold.settler" /></td>
         <td>{{ formatDeadline(hold) }}</td>
         <td class="wraps">{{ visible(hold.reference) }}</td>
@@ -87,6 +93,7 @@ const saveReceipt = (transaction: string): Promise<void> =>
       :count="payments.value?.length"
       :heads="[
         t('Transaction', '交易'),
+        timeHeading(),
         t('From', '付款方'),
         t('To', '收款方'),
         t('Amount', '金额'),
@@ -99,9 +106,10 @@ const saveReceipt = (transaction: string): Promise<void> =>
             {{ short(payment.transaction) }}
           </RouterLink>
         </td>
+        <td>{{ time(payment.timeMs) }}</td>
         <td><AddressLink :address="payment.from" /></td>
         <td><AddressLink :address="payment.to" /></td>
-        <td>{{ formatAmount(payment.amount, token) }}</td>
+        <td>{{ describeAmount(payment.amount, token) }}</td>
         <td class="wraps">{{ visible(payment.reference) }}</td>
         <td>
           <NButton v-if="payment.from === wallet.account" size="small" @click="saveReceipt(payment.transaction)">

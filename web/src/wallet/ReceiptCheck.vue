@@ -13,7 +13,7 @@ import TextField from '../components/TextField.vue';
 import { checkReceipt, loadProver, parseReceipt, type Decrypted, type ProvenPayment } from '@hanse/wallet';
 import { timeWithZone, visible } from '../text/format';
 import { t } from '../text/language';
-import { formatAmount, readToken, translated, type Token } from './session';
+import { describeAmount, readToken, translated, type Token } from './session';
 
 const expectedToken = ref('');
 interface Verified {
@@ -55,7 +55,7 @@ async function check(text: string): Promise<Verified> {
       <p class="note good" role="status">{{ t('The receipt is valid.', '付款凭证有效。') }}</p>
       <dl class="facts">
         <dt>{{ t('Amount', '金额') }}</dt>
-        <dd>{{ formatAmount(verified.payment.amount, verified.token) }}</dd>
+        <dd>{{ describeAmount(verified.payment.amount, verified.token) }}</dd>
         <dt>{{ t('Token', '代币') }}</dt>
         <dd><AddressLink :address="verified.token.address" is-whole /></dd>
         <dt>{{ t('From', '付款方') }}</dt>

@@ -19,7 +19,7 @@ import { t } from '../text/language';
 import { NButton } from '../ui';
 import PaymentTables from './PaymentTables.vue';
 import PendingSpends from './PendingSpends.vue';
-import { formatAmount, lockWallet, parseAmount, translated, type OpenWallet } from './session';
+import { amountIn, describeAmount, lockAllWallets, translated, type OpenWallet } from './session';
 
 const props = defineProps<OpenWallet>();
 const operation = ref('transfer');
@@ -82,8 +82,16 @@ const moveOldFunds = (): Promise<void> =>
     await balances.reload();
   });
 
+const preview = computed(() => {
+  try {
+    return describeAmount(amountIn(form.value.amount, props.token), props.token);
+  } catch {
+    return '';
+  }
+});
+
 function submit(): Promise<SentTransaction> {
-  const amount = parseAmount(form.value.amount, props.token);
+  const amount = amountIn(form.value.amount, props.token);
   if (operation.value === 'deposit') return props.wallet.deposit(amount);
   if (operation.value === 'withdraw') return props.wallet.withdraw(amount);
   return props.wallet.transfer(parseAddress(form.value.to), amount, form.value.reference);
@@ -93,7 +101,7 @@ function submit(): Promise<SentTransaction> {
 <template>
   <div class="row spread">
     <span class="wraps">{{ t('Token', '代币') }} <AddressLink :address="token.address" is-whole /></span>
-    <NButton :disabled="action.isBusy" @click="lockWallet">{{ t('Lock wallet', '锁定钱包') }}</NButton>
+    <NButton :disabled="action.isBusy" @click="lockAllWallets">{{ t('Lock wallet', '锁定钱包') }}</NButton>
   </div>
   <ErrorNote :error="balances.error || pending.error" />
   <template v-if="balances.value">
@@ -101,12 +109,12 @@ function submit(): Promise<SentTransaction> {
       <div class="panel">
         <dt>{{ t('Confidential balance', '保密余额') }}</dt>
         <dd>
-          {{ balances.value.hidden?.total === undefined ? '–' : formatAmount(balances.value.hidden.total, token) }}
+          {{ balances.value.hidden?.total === undefined ? '–' : describeAmount(balances.value.hidden.total, token) }}
         </dd>
       </div>
       <div class="panel">
         <dt>{{ t('Public balance', '公开余额') }}</dt>
-        <dd>{{ formatAmount(balances.value.visible, token) }}</dd>
+        <dd>{{ describeAmount(balances.value.visible, token) }}</dd>
       </div>
     </dl>
     <p v-if="balances.value.hidden?.unreadable" class="note warning" role="status">
@@ -146,6 +154,7 @@ function submit(): Promise<SentTransaction> {
           </template>
           <NButton type="primary" attr-type="submit" :disabled="!canSend">{{ t('Send', '发送') }}</NButton>
         </div>
+        <p v-if="preview" class="wraps" data-preview>= {{ preview }}</p>
         <SameAs :command="sameCommand" />
       </form>
       <p v-if="!may('developer')" class="faint">

@@ -8,15 +8,14 @@ import { AMOUNT_MAX, ConfidentialError, fromHex, loadProver, SecretKey, TokenSta
 import { localStorageNotes, Wallet, type Connection, type ErrorCode } from '@hanse/wallet';
 import { account } from '../keys/accounts';
 import { addressOf, secretIn } from '../keys/secrets';
-import { decimal, visible } from '../text/format';
+import { formatAmount, parseAmount, type Currency } from '../text/amounts';
+import { visible } from '../text/format';
 import { isChinese, t } from '../text/language';
 import { readOptional, unitOf } from '../tokens/metadata';
 import { connect } from './connection';
 
-export interface Token {
+export interface Token extends Currency {
   address: string;
-  symbol: string;
-  decimals: number;
 }
 
 export interface OpenWallet {
@@ -90,31 +89,21 @@ export async function openWallet(tokenAddress: string, keyFiles: string[], passw
   if (visit === ownVisit) wallets.set(id, { wallet, connection, token });
 }
 
-export function lockWallet(): void {
-  wallets.delete(walletId.value);
-}
-
 /** Also discards a wallet that is still being opened. */
 export function lockAllWallets(): void {
   visit++;
   wallets.clear();
 }
 
-/** Converts whole tokens, such as "12.50", to base units. */
-export function parseAmount(typed: string, { decimals }: Token): bigint {
-  const [, whole, fraction = ''] = /^(\d+)(?:\.(\d+))?$/.exec(typed.normalize('NFKC').trim()) ?? [];
-  const amount = whole && fraction.length <= decimals ? BigInt(whole + fraction.padEnd(decimals, '0')) : 0n;
+/** Converts whole tokens to base units, within the limits of a confidential amount. */
+export function amountIn(typed: string, token: Token): bigint {
+  const amount = parseAmount(typed, token);
   if (amount > 0n && amount <= AMOUNT_MAX) return amount;
-  const most = decimal(AMOUNT_MAX, decimals).replaceAll(',', '');
-  throw new Error(
-    t(
-      `Enter an amount above 0 and up to ${most}, without commas and with at most ${decimals} decimal places.`,
-      `请输入大于 0 且不超过 ${most} 的金额，不能含逗号，且最多 ${decimals} 位小数。`,
-    ),
-  );
+  const most = describeAmount(AMOUNT_MAX, token);
+  throw new Error(t(`Enter an amount above 0 and up to ${most}.`, `请输入大于 0 且不超过 ${most} 的金额。`));
 }
 
-export function formatAmount(amount: bigint | undefined, { symbol, decimals }: Token): string {
+export function describeAmount(amount: bigint | undefined, { symbol, decimals }: Token): string {
   if (amount === undefined) return t('Unreadable: needs an earlier key', '无法读取：需要旧密钥');
-  return `${decimal(amount, decimals)} ${visible(symbol).slice(0, 16)}`;
+  return formatAmount(amount, { symbol: visible(symbol).slice(0, 16), decimals });
 }

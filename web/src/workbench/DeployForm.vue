@@ -4,21 +4,26 @@
 import { computed, ref, shallowRef } from 'vue';
 import { encode, entriesOf } from '../abi/coding';
 import { forgetAbis } from '../abi/contracts';
-import { blank, valueOf, type Typed, type Value } from '../abi/values';
+import { blank, valueOf, wholeNumber, type Typed, type UintParser, type Value } from '../abi/values';
 import { command, quoted } from '../api/equivalents';
 import { callGroup, group, readLabels, session, status } from '../api/node';
-import { useAction, useQuery } from '../api/query';
+import { useAction, useQuery, type Query } from '../api/query';
 import type { Transaction } from '../api/types';
 import ErrorNote from '../components/ErrorNote.vue';
 import SendButton from '../components/SendButton.vue';
 import TextField from '../components/TextField.vue';
 import ValueField from '../components/ValueField.vue';
+import { account } from '../keys/accounts';
 import { sendOptions, type Order } from '../keys/send';
+import { formatAmount } from '../text/amounts';
 import { download } from '../text/files';
-import { bytes } from '../text/format';
+import { bytes, cut, visible } from '../text/format';
 import { t } from '../text/language';
+import AmountHint from '../tokens/AmountHint.vue';
+import { inBaseUnits } from '../tokens/amounts';
 import { NButton } from '../ui';
 import type { Compilation, Compiled } from './compiler';
+import { simulateToken, type NewToken } from './new-token';
 import { hardhatProject, mavenProject } from './projects';
 import { downloadZip } from './zip';
 
@@ -41,7 +46,32 @@ function begin(): void {
   deployment.value = undefined;
 }
 
-const values = (): Value[] => inputs.map((one, i) => valueOf(one, typed.value[i]));
+const isToken = ['decimals', 'totalSupply'].every(name => abi.value.some(one => one.name === name));
+
+function useSimulation(parseUint: UintParser): Query<NewToken | null> {
+  const data = computed(() => {
+    try {
+      return props.contract.bytecode + encode(inputs, valuesWith(parseUint)).slice(2);
+    } catch {
+      return undefined;
+    }
+  });
+  const from = (): string | undefined => account.value?.address;
+  return useQuery(async () => (isToken && data.value ? simulateToken(from(), data.value) : null), [data, from]);
+}
+
+const valuesWith = (parseUint?: UintParser): Value[] => inputs.map((one, i) => valueOf(one, typed.value[i], parseUint));
+// The first simulation finds the unit, so it replaces each amount that needs the unit with 1.
+const unit = useSimulation(text => {
+  try {
+    return wholeNumber(text);
+  } catch {
+    return 1n;
+  }
+});
+const parseWithUnit = (text: string): bigint => inBaseUnits(text, unit.value ?? undefined);
+const minted = useSimulation(parseWithUnit);
+const values = (): Value[] => valuesWith(isToken && unit.value !== null ? parseWithUnit : undefined);
 
 function order(): Order {
   if (props.contract.bytecode.includes('$'))
@@ -111,6 +141,11 @@ const save = (kind: string, write: typeof hardhatProject): Promise<void> =>
       :name="one.name || String(i)"
       :model-value="typed[i]"
       @update:model-value="typed = typed.with(i, $event)" />
+    <p v-if="minted.value" class="wraps" data-preview>
+      {{ t('Initial supply:', '初始发行量：') }}
+      <strong>{{ visible(cut(formatAmount(minted.value.supply, minted.value), 120)) }}</strong>
+    </p>
+    <AmountHint v-if="unit.value && inputs.some(one => one.type === 'uint256')" :unit="unit.value" />
     <TextField
       v-if="constructor?.stateMutability === 'payable'"
       v-model="wei"

@@ -68,16 +68,18 @@ function run(input: unknown): Promise<{ version: string; output: Output }> {
   });
 }
 
+export const isPackaged = (name: string): boolean => /^@(openzeppelin|hanse)\//.test(name);
+
 type FindSource = (name: string) => Promise<string | undefined>;
 
-// Looks in the project, then in the node's saved files, the templates and OpenZeppelin. solc reports what is missing.
+// Looks in the project, then in the node's saved files, the templates and the packages. solc reports what is missing.
 function sourceFinder(files: Map<string, string>): FindSource {
   let saved: Promise<{ name: string }[]> | undefined;
   return async name => {
     if (files.has(name)) return files.get(name);
     saved ??= call<{ name: string }[]>('sources');
     if ((await saved).some(one => one.name === name)) return (await call<{ text: string }>('source', { name })).text;
-    return name.startsWith('@openzeppelin/') ? (await import('./openzeppelin')).sources.get(name) : templates.get(name);
+    return isPackaged(name) ? (await import('./packages')).sources.get(name) : templates.get(name);
   };
 }
 
