@@ -40,8 +40,8 @@ Result<void> AmountColumn::check_currency(std::string_view codes) const {
   const auto fits = [&](std::string_view own) { return !own.empty() && reconcile::may_be_same_currency(codes, own); };
   if (codes.empty() || fits(symbol) || (symbol.size() == 4 && (fits(symbol.substr(0, 3)) || fits(symbol.substr(1)))))
     return {};
-  return fail(Code::bad_request, "the currency is {:.40}, but the token's symbol is {:.40}", printable(codes),
-              printable(token_.symbol));
+  return fail(Code::bad_request, "the currency is {:.40}, but the token's symbol is {:.40}",
+              codes.contains(' ') ? "another one" : printable(codes), printable(token_.symbol));
 }
 
 Result<void> AmountColumn::check_currencies_in(std::string_view text) const {

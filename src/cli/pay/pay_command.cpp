@@ -73,7 +73,7 @@ Answer render_standing(const pay::Batch& batch, const pay::Standing& standing) {
 Result<Answer> run_pay(const PayOptions& options, Format format) {
   ProgressBar bar(format);
   auto prepared = pay::Batch::prepare(options.batch, bar.on_progress());
-  if (!prepared) return fail(prepared.error(), "{}\nThis run has paid nothing.", prepared.error().text);
+  if (!prepared) return fail(prepared.error(), "this run has paid nothing: {}", prepared.error().text);
   pay::Batch& batch = *prepared;
   const auto affordable = batch.check_balance();
   if (options.is_dry_run && affordable)

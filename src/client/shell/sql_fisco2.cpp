@@ -114,7 +114,8 @@ Result<SqlResult> run_fisco2_sql(const SqlStatement& statement, const RowPages& 
     return fail(Code::not_found, "table {:.100} does not exist; see SHOW TABLES", printable(statement.table));
   if (kind != describe) return select_rows(statement, table->second, read);
   SqlResult result{SqlRow{"column", "type", "key"}};
-  for (const std::string& column : table->second) result.rows.push_back({column, "text", result.rows.empty() ? "yes" : ""});
+  for (const std::string& column : table->second)
+    result.rows.push_back({column, "text", result.rows.empty() ? "yes" : ""});
   return result;
 }
 

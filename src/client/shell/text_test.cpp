@@ -55,7 +55,8 @@ TEST(Amounts, OfTokensFollowTheTableThatTheConsolePassesToo) {
           << one;
   }
   for (const auto& one : cases["format"])
-    EXPECT_EQ(format_tokens(U256::from_decimal(one["units"].get<std::string>()).value(), token_of(one)), one["text"]);
+    EXPECT_EQ(format_tokens(U256::from_decimal(one["units"].get<std::string>()).value(), token_of(one)),
+              one["text"].get<std::string>());
 }
 
 TEST(Amounts, AreFormattedExactly) {

@@ -89,9 +89,9 @@ TEST_P(Fisco2Governance, OneOfSeveralSignersCannotChangeWriters) {
 
 TEST_P(Fisco2Governance, OnlyOperatorsCreateTablesAndRegisterNames) {
   const auto results_of = [&](const Address& from, std::string_view name) {
-    return std::pair(request(from, kFactory, kCreateTable, {name, "k", "a"}),
-                     request(from, built_in(0x1004), "insert(string,string,string,string)",
-                             {name, "1", to_hex0x(user), "[]"}));
+    return std::pair(
+        request(from, kFactory, kCreateTable, {name, "k", "a"}),
+        request(from, built_in(0x1004), "insert(string,string,string,string)", {name, "1", to_hex0x(user), "[]"}));
   };
   const std::pair<std::int64_t, std::int64_t> done{0, 1}, denied{-50000, -50000};
   EXPECT_EQ(results_of(governor(0), "open"), done);
@@ -127,7 +127,8 @@ TEST_P(Fisco2Governance, TheManagerThatTheCommitteeAppointsFreezesAContract) {
   EXPECT_EQ(request(user, kLifeCycle, "freeze(address)", {word(user)}), -51904);
   EXPECT_EQ(request(governor(0), kLifeCycle, "freeze(address)", {word(contract)}), -51905);
   pass_by_vote(kLifeCycle, "grantManager(address,address)", {word(contract), word(user)});
-  EXPECT_EQ(output(kLifeCycle, "listManager(address)", {word(contract)}), abi::encode({U256(), address_list({&user, 1})}));
+  EXPECT_EQ(output(kLifeCycle, "listManager(address)", {word(contract)}),
+            abi::encode({U256(), address_list({&user, 1})}));
   EXPECT_EQ(request(user, kLifeCycle, "freeze(address)", {word(contract)}), 1);
   EXPECT_EQ(call(contract, "any()", {}).refusal, number_of(TransactionStatus::contract_frozen));
   EXPECT_EQ(request(user, kLifeCycle, "unfreeze(address)", {word(contract)}), 1);

@@ -142,7 +142,8 @@ void RecordLayer::write(RecordType type, BytesView content, Bytes& out) {
       std::size_t size = part.size();
       record.resize(2 * kBlockSize + size + kMacSize);
       std::ranges::copy(part, &record[kBlockSize]);
-      CHECK(hanse_sm_seal(sealer_.get(), authenticated_header(sealed_count_++, type).data(), record.data(), &size) == 1);
+      CHECK(hanse_sm_seal(sealer_.get(), authenticated_header(sealed_count_++, type).data(), record.data(), &size) ==
+            1);
       part = BytesView(record).first(size);
     }
     out.push_back(std::to_underlying(type));

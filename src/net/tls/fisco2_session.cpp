@@ -86,7 +86,9 @@ class ServerSession final : public TlsSession {
     const Result<void> handled = record ? handle_record(**record) : pass(record);
     if (handled) return end_.value_or(Status::done);
     reason_ = handled.error().text;
-    const std::uint8_t alert = !record ? kBadRecordMac : pipe_.certificate_problem ? kBadCertificate : kHandshakeFailure;
+    const std::uint8_t alert = !record                     ? kBadRecordMac
+                               : pipe_.certificate_problem ? kBadCertificate
+                                                           : kHandshakeFailure;
     records_.write(RecordType::alert, Bytes{kFatal, alert}, pipe_.out);
     end_ = Status::failed;
     return Status::failed;
@@ -202,7 +204,8 @@ class ServerSession final : public TlsSession {
 
   Result<void> on_key_exchange(BytesView body) {
     // verify_peer() has found and verified the same certificate.
-    const auto encryption = std::ranges::find_if(std::span(shown_).subspan(1), is_for_encryption, &x509::X509Handle::get);
+    const auto encryption =
+        std::ranges::find_if(std::span(shown_).subspan(1), is_for_encryption, &x509::X509Handle::get);
     if (records_.agree(own_.encryption.key, encryption->get(), body, client_random_, server_random_)) return {};
     return fail(Code::bad_frame, "invalid ClientKeyExchange");
   }

@@ -88,6 +88,7 @@ constexpr std::string_view kTokenEvents = R"(
 event Transfer(address indexed from, address indexed to, uint256 value)
 event Approval(address indexed owner, address indexed spender, uint256 value)
 event PaymentReference(string ref)
+event ReferencedTransfer(address indexed from, address indexed to, uint256 amount, string ref)
 event ForcedTransfer(address indexed from, address indexed to, uint256 amount, string reason)
 event FrozenSet(address indexed account, bool frozen, string reason)
 event AdmissionSet(address indexed account, bool admitted)

@@ -10,8 +10,8 @@
 
 namespace hanse::node {
 
-// Returns the prefixes of the state keys of the named tables, or of all if `names` is empty. With `key`, they cover only
-// that key's rows. Errors: bad_request.
+// Returns the prefixes of the state keys of the named tables, or of all if `names` is empty. With `key`, they cover
+// only that key's rows. Errors: bad_request.
 Result<std::vector<std::string>> fisco2_table_prefixes(Suite suite, const std::vector<std::string>& names,
                                                        const std::optional<std::string>& key);
 

@@ -2,16 +2,15 @@
 // Copyright the Hanse authors
 #include "services/signer/signer_directory.hpp"
 
-#include <sqlite3.h>
-
 #include <filesystem>
+#include <nlohmann/json.hpp>
 
 #include "base/text_encoding.hpp"
 #include "client/outbox/node.hpp"
 #include "net/http/http_client.hpp"
 #include "os/files.hpp"
 #include "services/signer/signer_config.hpp"
-#include "sqlite/database.hpp"
+#include "sqlite/statements.hpp"
 
 namespace hanse::signer {
 namespace {
@@ -29,13 +28,10 @@ Result<void> check_sender_node(const net::ServerUrl& url, const std::string& gro
 }
 
 Result<void> copy_outbox(const fs::path& from, const fs::path& to) {
-  auto database = TRY(sqlite::Database::open(from, SQLITE_OPEN_READONLY, [from](int /*status*/, std::string_view text) {
-    return fail(Code::io, "{}: {}", from.string(), text);
-  }));
-  TRY(database.run("PRAGMA busy_timeout = 30000"));
-  auto statement = TRY(database.prepare("VACUUM INTO ?"));
-  statement.bind_text(to.native());
-  TRY(statement.step());
+  const auto database = TRY(sqlite::open_database(from, sqlite::Access::read));
+  TRY(sqlite::run_script(database.get(), "PRAGMA busy_timeout = 30000"));
+  const std::array<nlohmann::json, 1> path{to.string()};
+  TRY(sqlite::run_statement(database.get(), "VACUUM INTO ?1", path));
   return {};
 }
 

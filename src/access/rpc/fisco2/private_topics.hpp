@@ -5,8 +5,9 @@
 //
 // The broker carries everything on reserved topics, to which no client can subscribe by itself. A subscriber first
 // proves its key to its own node, which subscribes it to topics named after that key and announces the key to
-// publishers. A publisher's node has the SDK test each announced key, and sends only to the keys that pass. A client that
-// has another subscriber sign for it therefore gains nothing. The operator of any node can still read the messages.
+// publishers. A publisher's node has the SDK test each announced key, and sends only to the keys that pass. A client
+// that has another subscriber sign for it therefore gains nothing. The operator of any node can still read the
+// messages.
 //
 // It has no I/O, clock or lock.
 #pragma once

@@ -198,7 +198,7 @@ void Session::call(const Frame& frame, MessageReply reply) {
     return;
   }
   const auto last_frame = std::make_shared<MessageReply>(std::move(reply));  // One of the two callbacks uses it.
-  const auto first_frame = std::make_shared<MessageReply>();                // Set only for a transaction.
+  const auto first_frame = std::make_shared<MessageReply>();                 // Set only for a transaction.
   const auto dispatch = [&](std::string_view method, Params& params, Reply respond) {
     const auto groups = service_->groups->snapshot();
     if (const auto hash = hash_of_submission(*groups, method, params)) {

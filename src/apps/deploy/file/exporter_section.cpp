@@ -5,6 +5,7 @@
 #include <algorithm>
 
 #include "apps/export/service/config.hpp"
+#include "base/config_list.hpp"
 #include "net/address.hpp"
 #include "net/client/owner_token.hpp"
 #include "net/client/server_url.hpp"
@@ -85,8 +86,9 @@ void connect_to_node(ProcessDraft& draft, const Deployment& deployment) {
 void read_source(ProcessDraft& draft, const Deployment& deployment) {
   Section& section = draft.section;
   const std::string url = section.text("source.url");
-  if (const auto split = net::split_url(url); split && split->has_secret())
-    section.reject("source.url", "contains a secret; put the token in a file on the host, and set source.token_file");
+  for (const std::string& one : parse_list(url).value_or(std::vector{url}))
+    if (const auto split = net::split_url(one); split && split->has_secret())
+      section.reject("source.url", "contains a secret; put the token in a file on the host, and set source.token_file");
   if (url.empty() && section.text("source.channel").empty()) {
     draft.process.node = section.required("node", "the name of a [node NAME] section, or set source.url");
     connect_to_node(draft, deployment);

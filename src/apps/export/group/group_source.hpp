@@ -16,8 +16,8 @@ struct GroupSourceOptions {
   std::string url = "http://127.0.0.1:8545";
   std::string group;  // If set, `url` is a native port.
   net::ClientCredentials credentials = {.source = net::CredentialSource::config_file};
-  std::string archive;  // If set, this directory is read instead of a node.
-  std::string genesis;  // If set, the archive must belong to this genesis file.
+  std::string archive;                          // If set, this directory is read instead of a node.
+  std::string genesis;                          // If set, the archive must belong to this genesis file.
   std::vector<std::string> fallback_urls = {};  // Those after the first in [source] url. A source reads only `url`.
 
   net::ServerUrl server() const { return {url, credentials}; }
