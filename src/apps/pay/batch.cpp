@@ -3,7 +3,6 @@
 #include "apps/pay/batch.hpp"
 
 #include <filesystem>
-#include <set>
 #include <thread>
 
 #include "apps/pay/result_file.hpp"
@@ -62,11 +61,10 @@ Result<Batch> Batch::prepare(BatchOptions options, const OnProgress& on_progress
   if (!given.total.empty() && TRY(shell::parse_tokens(given.total, currency)) != batch.file_.all.total)
     return fail(Code::bad_request, "the file adds up to {}, not to the amount of --total",
                 shell::format_tokens(batch.file_.all.total, currency));
-  if (given.result_path.empty())
-    given.result_path = std::filesystem::path(given.file.path)
-                            .replace_extension(batch.file_.message.empty() ? ".result.csv" : ".result.xml");
+  if (given.result_path.empty()) given.result_path = default_result_path(given.file.path, batch.file_);
   if (std::error_code ignored; std::filesystem::equivalent(given.result_path, given.file.path, ignored))
     return fail(Code::bad_request, "--out would overwrite the file of payments");
+  TRY(check_replaceable(given.result_path, batch.terms_.payer));
   TRY(batch.find_open_rows(on_progress));
   return batch;
 }
@@ -81,11 +79,7 @@ Result<void> Batch::connect() {
   node_ = TRY(client::connector_of(profile.endpoint)());
   if (!TRY(node_->status(terms_.payer)).has_ids)
     return fail(Code::not_supported, "paying a file needs {}; see docs/operate/upgrade.md", kPaymentIdsKey);
-  const auto probe = client::contract_call(
-      {.endpoint = profile.endpoint, .address = to_hex0x(token), .function = "PAYMENTS_MAX()(uint256)"});
-  has_references_ = probe.has_value();
-  const std::set kNoSuchFunction{Code::execution_reverted, Code::execution_failed, Code::not_found};
-  if (!probe && !kNoSuchFunction.contains(probe.error().code)) return pass(probe);
+  has_references_ = TRY(shell::has_references(profile.endpoint, token));
   return {};
 }
 

@@ -92,10 +92,14 @@ class PaymentFileReader {
       if (const auto read = read_row(*row); !read) return at_line(row->number, read.error().text);
     TRY(group_total_.check(terms_.currency));
     TRY(message_total_.check(terms_.currency));
+    if (rounded_id_line_ != 0 && !has_intact_long_id_)
+      return at_line(rounded_id_line_,
+                     "a spreadsheet seems to have rounded the reference to 15 digits; format the column as text");
     if (file_.all.count == 0) return fail(Code::bad_request, "{} has no payments", options_.path);
     if (const auto repeats = find_repeats(std::move(references_)); !repeats.empty())
-      return at_line(repeats[0].first,
-                     fmt::format("line {} has the same reference; each payment needs its own", repeats[0].second));
+      return at_line(
+          repeats[0].first,
+          fmt::format("line {} has the same reference or number; each payment needs its own", repeats[0].second));
     for (const auto& [line, earlier] : find_repeats(std::move(contents_))) file_.repeated_lines.push_back(line);
     return std::move(file_);
   }
@@ -113,7 +117,7 @@ class PaymentFileReader {
     if (const std::string wrong = wrong_checksum(text); !wrong.empty()) return fail(Code::bad_request, "{}", wrong);
     if (const auto address = fixed_from_hex<Address::kSize>(text)) return address;
     return fail(
-        Code::bad_request, "the payee \"{:.100}\" is not an address{}", printable(text),
+        Code::bad_request, "the account \"{:.100}\" is not an address{}", printable(text),
         options_.payees_file.empty() ? "; for other accounts, add --payees" : ", and --payees does not list it");
   }
 
@@ -126,6 +130,18 @@ class PaymentFileReader {
     return {};
   }
 
+  // A header such as "Amount (cents)" changes what the numbers mean.
+  Result<void> read_amount_header(std::string_view name) const {
+    TRY(amounts_.check_currencies_in(name));
+    const std::size_t start = name.find_first_of("([");
+    if (start == std::string_view::npos || !options_.amount_column.empty()) return {};
+    const std::string_view unit = name.substr(start + 1, name.find_first_of(")]") - start - 1);
+    if (amounts_.check_currency(reconcile::currencies_in_cell(trimmed(unit)))) return {};
+    return fail(Code::bad_request,
+                "the header has the unit \"{:.40}\"; if the amounts are whole tokens, add --amount-column",
+                printable(unit));
+  }
+
   // A total covers the rows since the previous one, or all rows.
   Result<void> read_total(const tabular::Row& row) {
     const U256 stated = TRY(amounts_.read(row.at(columns_.amount)));
@@ -136,19 +152,21 @@ class PaymentFileReader {
 
   Result<void> read_row(const tabular::Row& row) {
     if (row.number < columns_.header.row) return read_title(row);
-    if (row.number == columns_.header.row) return amounts_.check_currencies_in(row.at(columns_.amount).text);
+    if (row.number == columns_.header.row) return read_amount_header(cleaned(row.at(columns_.amount).text));
     const auto is_blank = [](const tabular::Cell& cell) { return trimmed(cell.text).empty(); };
     if (std::ranges::all_of(row.cells, is_blank) || columns_.header.is_repeated_by(row)) return {};
     const std::size_t width = std::min(columns_.header.names.size(), row.cells.size());
     if (!std::ranges::all_of(std::span(row.cells).subspan(width), is_blank))
       return fail(Code::bad_request, "the row has more cells than the header");
-    const std::string proxy = is_message() ? value_in(row, "Proxy") : "";
-    const auto payee = find_address(proxy.starts_with("0x") ? proxy : cleaned(row.at(columns_.payee).text));
-    if (!payee && find_total_label(row, total_labels_) == reconcile::TotalLabel::exact) return read_total(row);
+    const auto payee = find_address(is_message() ? account_in(row, "Payee") : cleaned(row.at(columns_.payee).text));
+    const bool has_total_label = find_total_label(row, total_labels_) == reconcile::TotalLabel::exact;
+    if (!payee && has_total_label) return read_total(row);
     Row payment{.line = row.number, .payee = TRY(payee)};
     if (payment.payee == Address() || payment.payee == terms_.token)
       return fail(Code::bad_request, "the payee is the zero address or the token, so the payment would be lost");
     payment.amount = TRY(amounts_.read(row.at(columns_.amount)));
+    if (has_total_label && (payment.amount == section_.total || payment.amount == file_.all.total))
+      return fail(Code::bad_request, "this total has a payee; remove the payee or the label");
     for (const std::size_t column : columns_.currencies)
       TRY(amounts_.check_currency(reconcile::currencies_in_cell(cleaned(row.at(column).text))));
     payment.reference = TRY(read_reference(row.at(columns_.reference)));
@@ -176,8 +194,13 @@ class PaymentFileReader {
     return std::string(row.at(static_cast<std::size_t>(std::ranges::find(names, column) - names.begin())).text);
   }
 
+  std::string account_in(const tabular::Row& row, const std::string& party) const {
+    const std::string proxy = value_in(row, party + " proxy"), account = value_in(row, party);
+    return proxy.starts_with("0x") || account.empty() ? proxy : account;
+  }
+
   Result<void> read_instructions(const tabular::Row& row, Row& payment) {
-    const std::string method = value_in(row, "Method"), payer = value_in(row, "Payer");
+    const std::string method = value_in(row, "Method"), payer = account_in(row, "Payer");
     if (method != "TRF" && method != "TRA") return fail(Code::bad_request, "this is not a credit transfer");
     if (value_in(row, "Currency").empty()) return fail(Code::bad_request, "the amount has no currency");
     payment.group = value_in(row, "Group");
@@ -190,15 +213,13 @@ class PaymentFileReader {
         return fail(Code::bad_request, "the message lacks its MsgId or its namespace");
       message_total_ = {value_in(row, "Count"), value_in(row, "Sum")};
       file_.currency = value_in(row, "Currency");
-      first_payer_ = payer;
     }
     if (std::exchange(group_, payment.group) != payment.group) {
       TRY(group_total_.check(terms_.currency));
       group_total_ = {value_in(row, "Group count"), value_in(row, "Group sum")};
     }
     TRY(check_due(value_in(row, "Date"), terms_.now_ms));
-    if (payer != first_payer_) return fail(Code::bad_request, "the message has several debtor accounts; split it");
-    if (find_address(payer).value_or(terms_.payer) != terms_.payer)
+    if (TRY(find_address(payer)) != terms_.payer)
       return fail(Code::bad_request, "the debtor's account {:.100} is not the account of --from", printable(payer));
     return {};
   }
@@ -207,8 +228,11 @@ class PaymentFileReader {
     if (file_.all.count == kRowCountMax) return fail(Code::too_large, "a file can have {} payments", kRowCountMax);
     for (Tally* tally : {&file_.all, &section_, &message_total_.found, &group_total_.found})
       if (!tally->add(payment)) return fail(Code::bad_request, "the total does not fit in 256 bits");
-    references_.push_back(fingerprint_of(row_id("", payment.reference, 1), payment.line));
+    references_.push_back(fingerprint_of(id_part(payment.reference), payment.line));
     contents_.push_back(fingerprint_of(to_hex(payment.payee) + payment.amount.to_quantity(), payment.line));
+    has_intact_long_id_ |= reconcile::is_intact_long_id(payment.reference);
+    if (rounded_id_line_ == 0 && reconcile::is_long_id(payment.reference) && !is_message())
+      rounded_id_line_ = payment.line;
     add_row(file_.rows, payment);
     return {};
   }
@@ -224,8 +248,10 @@ class PaymentFileReader {
   PaymentFile file_;
   Tally section_;
   ControlTotal message_total_, group_total_;
-  std::string group_, first_payer_;
+  std::string group_;
   std::vector<Fingerprint> references_, contents_;
+  std::uint64_t rounded_id_line_ = 0;  // The first long number is suspect, unless another one has all its digits.
+  bool has_intact_long_id_ = false;
 };
 
 }  // namespace

@@ -64,6 +64,7 @@ TEST(PaymentFile, NamesTheLineOfABadRow) {
       {"Bob,5,B", "not an address"},
       {"0xBbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbb,5,B", "checksum"},
       {"0x0000000000000000000000000000000000000000,5,B", "would be lost"},
+      {"{1},5,1234567890123450000", "rounded the reference"},
       {"Total,12.51,", "add up to 12.50 EUR"},
   };
   for (const auto& [row, cause] : cases) {
@@ -81,6 +82,8 @@ TEST(PaymentFile, GuessesNothing) {
       {"Currency: USD\nPayee,Amount,Reference\n{0},2,A\n", "the currency is USD"},
       {"Payee,Amount,Reference,Transaction Currency\n{0},2,A,usd\n", "the currency is USD"},
       {"{1},1,B\nPayee,Amount,Reference\n{0},2,A\n", "above the header"},
+      {"Payee,Amount (cents),Reference\n{0},2,A\n", "the unit \"cents\""},
+      {"Name,Payee,Amount,Reference\nAnn,{0},2,A\nTotal,{0},2,B\n", "this total has a payee"},
       {"Payee,Amount,Reference\n", "no payments"},
   };
   for (const auto& [text, cause] : cases) EXPECT_TRUE(read_rows(text).contains(cause)) << read_rows(text);
@@ -92,7 +95,7 @@ TEST(PaymentFile, ChecksAPain001Message) {
   const std::string message = R"(<Document xmlns="urn:iso:std:iso:20022:tech:xsd:pain.001.001.09"><CstmrCdtTrfInitn>
 <GrpHdr><MsgId>JAN</MsgId><NbOfTxs>2</NbOfTxs><CtrlSum>3234.5</CtrlSum></GrpHdr>
 <PmtInf><PmtInfId>G</PmtInfId><PmtMtd>TRF</PmtMtd><CtrlSum>3234.50</CtrlSum><ReqdExctnDt><Dt>2027-01-14</Dt></ReqdExctnDt>
-<CdtTrfTxInf><PmtId><EndToEndId>A-1</EndToEndId></PmtId><Amt><InstdAmt Ccy="EUR">1234.5</InstdAmt></Amt>
+<DbtrAcct><Prxy><Id>0x0200000000000000000000000000000000000000</Id></Prxy></DbtrAcct><CdtTrfTxInf><PmtId><EndToEndId>A-1</EndToEndId></PmtId><Amt><InstdAmt Ccy="EUR">1234.5</InstdAmt></Amt>
 <CdtrAcct><Prxy><Id>{0}</Id></Prxy></CdtrAcct></CdtTrfTxInf>
 <CdtTrfTxInf><PmtId><EndToEndId>7</EndToEndId></PmtId><Amt><InstdAmt Ccy='EUR'>2000.000</InstdAmt></Amt>
 <CdtrAcct><Id><Othr><Id>{1}</Id></Othr></Id></CdtrAcct></CdtTrfTxInf></PmtInf></CstmrCdtTrfInitn></Document>)";
@@ -102,6 +105,8 @@ TEST(PaymentFile, ChecksAPain001Message) {
       {"3234.5<", "3234.6<", "CtrlSum is 3234.6"},
       {"3234.50", "1", "CtrlSum is 1"},
       {"01-14", "01-16", "in the future"},
+      {"0x02", "0x03", "not the account of --from"},
+      {"0x02", "DE02", "--payees"},
       {"TRF", "CHK", "not a credit transfer"},
       {"'EUR'", "'USD'", "line 6: the currency is USD"},
       {">7<", ">NOTPROVIDED<", "line 6: the payment has no reference"},
@@ -116,6 +121,8 @@ TEST(PaymentFile, ChecksAPain001Message) {
 
 TEST(RowId, IsValidAndDistinct) {
   EXPECT_NE(row_id("a:b", "c", 1), row_id("a", "b:c", 1));
+  EXPECT_EQ(row_id("a", "2027.10", 1), row_id("a", "2027.1", 1));
+  EXPECT_EQ(row_id("a", "12E3", 1), row_id("a", "12000", 1));
   EXPECT_NE(row_id("a", "b", 1), row_id("a", "b", 2));
   EXPECT_EQ(row_id("Jan 27", "Äb", 1), row_id("JAN27", "äB", 1));
   EXPECT_EQ(row_id("jan", "工资", 1), "pay:jan:~11547412b45318913557599c117eac0c67e1a7d4:1");

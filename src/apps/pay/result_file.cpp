@@ -3,6 +3,7 @@
 #include "apps/pay/result_file.hpp"
 
 #include <cstring>
+#include <filesystem>
 
 #include "apps/reconcile/values/text.hpp"
 #include "apps/tabular/csv_writer.hpp"
@@ -36,6 +37,26 @@ std::string_view status_of(const Row& row, std::string_view paid, std::string_vi
 }
 
 }  // namespace
+
+std::string default_result_path(const std::string& input_path, const PaymentFile& file) {
+  std::string name = id_part(file.batch);
+  std::ranges::replace_if(name, [](char c) { return !reconcile::is_letter(c) && !reconcile::is_digit(c); }, '-');
+  name.erase(0, name.find_first_not_of('-'));
+  return std::filesystem::path(input_path)
+      .replace_filename(name + (file.message.empty() ? ".result.csv" : ".result.xml"));
+}
+
+Result<void> check_replaceable(const std::string& path, const Address& payer) {
+  std::ifstream stream(path, std::ios::binary);
+  std::string head(std::size_t{64} << 10, '\0');
+  stream.read(head.data(), std::ssize(head));
+  if (stream.gcount() == 0 || head.contains(to_hex0x(payer) + ",0x") || head.contains("<Payer>" + to_hex0x(payer)))
+    return {};
+  return fail(
+      Code::in_use,
+      "{} is not a result of this account; if another account has not paid this batch, move the file or add --out",
+      path);
+}
 
 ResultFile::~ResultFile() {
   if (!temporary_path_.empty()) std::ignore = std::remove(temporary_path_.c_str());

@@ -9,6 +9,12 @@
 
 namespace hanse::pay {
 
+// Returns a path next to the input, which is named after the batch.
+std::string default_result_path(const std::string& input_path, const PaymentFile& file);
+// Fails with in_use if the path has anything but a result of this payer. IDs belong to an account, so another one
+// would pay the whole batch again.
+Result<void> check_replaceable(const std::string& path, const Address& payer);
+
 // The file has a temporary name until it is complete. Errors: io.
 class ResultFile {
  public:

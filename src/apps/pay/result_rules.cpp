@@ -13,13 +13,17 @@ namespace {
 
 struct ResultColumns {
   reconcile::Header header;
-  std::size_t token = 0, payer = 0, transaction = 0, block = 0;
+  std::size_t token = 0, payer = 0, transaction = 0, block = 0, status = 0;
 };
 
 Result<ResultColumns> find_result_columns(tabular::Reader& reader) {
   auto header = TRY(reconcile::find_header(reader, {}, {"Token", "Payer", "Transaction", "Block"}));
-  return ResultColumns{header, TRY(header.find("Token")), TRY(header.find("Payer")), TRY(header.find("Transaction")),
-                       TRY(header.find("Block"))};
+  return ResultColumns{header,
+                       TRY(header.find("Token")),
+                       TRY(header.find("Payer")),
+                       TRY(header.find("Transaction")),
+                       TRY(header.find("Block")),
+                       TRY(header.find("Status"))};
 }
 
 }  // namespace
@@ -29,7 +33,7 @@ bool is_result_file(const std::string& path) {
   return reader && find_result_columns(**reader);
 }
 
-void ResultRules::select_transactions(reconcile::Rules& rules) && {
+void ResultRules::select_transactions(reconcile::Rules& rules) {
   rules.chain_conditions.push_back({.columns = {"transaction_hash"},
                                     .values = std::move(transactions),
                                     .exclusion = "not a payment of these files"});
@@ -44,7 +48,10 @@ Result<ResultRules> derive_rules(const std::vector<std::string>& paths, const cl
     while (const tabular::Row* row = TRY(reader->next())) {
       const auto token = fixed_from_hex<Address::kSize>(row->at(columns.token).text);
       const auto payer = fixed_from_hex<Address::kSize>(row->at(columns.payer).text);
-      if (token && payer) parties.emplace(*token, *payer);
+      if (!token || !payer) continue;
+      parties.emplace(*token, *payer);
+      const std::string status = in_lower_case(row->at(columns.status).text);
+      if (status != "paid" && status != "acsc") ++rules.unpaid_count;
       const auto block = parse_int<std::int64_t>(row->at(columns.block).text);
       if (!block) continue;
       rules.first_block = rules.transactions.empty() ? *block : std::min(rules.first_block, *block);
@@ -56,9 +63,13 @@ Result<ResultRules> derive_rules(const std::vector<std::string>& paths, const cl
     return fail(Code::bad_request, "without rules, the files must be results of `hanse pay` for one payer and token");
   const auto [token, payer] = *parties.begin();
   const shell::Currency currency = TRY(shell::find_token({endpoint}, to_hex0x(token))).currency;
+  const bool has_references = TRY(shell::has_references(endpoint, token));
   const bool is_money = !currency.symbol.empty() && reconcile::currencies_in_word(currency.symbol) == currency.symbol;
-  rules.text = fmt::format(R"([chain.only]
-token_address = {}
+  rules.text = fmt::format(R"([token.paid]
+address = {}
+[chain]
+table = paid_payments
+[chain.only]
 from_address = {}
 [field.transaction]
 chain = transaction_hash
@@ -67,6 +78,7 @@ file = Payee
 chain = to_address
 [field.reference]
 file = Reference
+{}
 [amount]
 chain = amount
 decimals = {}
@@ -75,7 +87,8 @@ decimal_separator = point
 [match.by_transaction]
 keys = transaction
 )",
-                           to_hex0x(token), to_hex0x(payer), currency.decimals,
+                           to_hex0x(token), to_hex0x(payer),
+                           has_references ? "chain = reference\ncheck_damage = false" : "", currency.decimals,
                            is_money ? "currency = " + currency.symbol : "currency = none\nfile_currency = none");
   return rules;
 }

@@ -17,9 +17,10 @@ struct ResultRules {
   std::string text;  // They compare the files with all of the payer's transfers.
   std::set<std::string> transactions;
   std::int64_t first_block = 0, last_block = 0;
+  std::uint64_t unpaid_count = 0;  // by the files' own status
 
-  // Narrows the parsed rules to the files' own transactions.
-  void select_transactions(reconcile::Rules& rules) &&;
+  // Narrows the parsed rules to the files' own transactions, which it moves.
+  void select_transactions(reconcile::Rules& rules);
 };
 
 // Errors: bad_request, unless all rows have one payer and one token, and those of the files and of the node.

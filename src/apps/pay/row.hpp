@@ -46,8 +46,9 @@ struct Tally {
   }
 };
 
-// Returns the ID of a row's attempt. It ignores what a spreadsheet or a typist may change: letter case, spaces and a
-// number's leading zeros. Ledgers keep these IDs permanently, so this function must never change.
+// Returns at most 50 printable ASCII characters, and no colon. It ignores what a spreadsheet or a typist may change:
+// letter case, spaces and the spelling of a number. Ledgers keep IDs permanently, so these two must never change.
+std::string id_part(std::string_view text);
 std::string row_id(std::string_view batch, std::string_view reference, std::uint64_t attempt);
 
 }  // namespace hanse::pay

@@ -17,14 +17,14 @@ constexpr std::size_t kPainPathSizeMax = 4'096, kPainValueSizeMax = 4'096;
 // clang-format off: tables
 enum PainColumn : std::uint8_t {
   kPainMessage, kPainBatch, kPainCount, kPainSum,
-  kPainGroup, kPainGroupCount, kPainGroupSum, kPainMethod, kPainDate, kPainPayer,
+  kPainGroup, kPainGroupCount, kPainGroupSum, kPainMethod, kPainDate, kPainPayer, kPainPayerProxy,
   kPainPayee, kPainProxy, kPainAmount, kPainCurrency, kPainReference, kPainStatus, kPainToken, kPainTransaction,
   kPainBlock, kPainColumnCount,
 };
 constexpr std::array<std::string_view, kPainColumnCount> kPainColumns{
     "Message", "Batch", "Count", "Sum",
-    "Group", "Group count", "Group sum", "Method", "Date", "Payer",
-    "Payee", "Proxy", "Amount", "Currency", "Reference", "Status", "Token", "Transaction",
+    "Group", "Group count", "Group sum", "Method", "Date", "Payer", "Payer proxy",
+    "Payee", "Payee proxy", "Amount", "Currency", "Reference", "Status", "Token", "Transaction",
     "Block"};
 
 // Paths are relative to the message, or else to the payment.
@@ -36,6 +36,7 @@ std::unordered_map<std::string_view, PainColumn> make_pain_paths() {
       {"/PmtInf/ReqdExctnDt/DtTm", kPainDate}, {"/PmtInf/DbtrAcct/Id/IBAN", kPainPayer},
       {"/PmtInf/DbtrAcct/Id/Othr/Id", kPainPayer}, {"/PmtId/EndToEndId", kPainReference},
       {"/Amt/InstdAmt", kPainAmount}, {"/CdtrAcct/Id/IBAN", kPainPayee}, {"/CdtrAcct/Id/Othr/Id", kPainPayee},
+      {"/PmtInf/DbtrAcct/Prxy/Id", kPainPayerProxy},
       {"/CdtrAcct/Prxy/Id", kPainProxy}, {"/OrgnlEndToEndId", kPainReference}, {"/TxSts", kPainStatus},
       {"/SplmtryData/Envlp/Ledger/Token", kPainToken}, {"/SplmtryData/Envlp/Ledger/Payer", kPainPayer},
       {"/SplmtryData/Envlp/Ledger/Payee", kPainPayee}, {"/OrgnlTxRef/Amt/InstdAmt", kPainAmount},
@@ -66,7 +67,8 @@ class PainReader final : public Reader {
       }
       const XmlTag& tag = tags_.front();
       tags_ = tags_.subspan(1);
-      line_ += count_line_breaks({std::exchange(counted_to_, tag.name.data()), tag.name.data()});
+      const char* const position = tag.name.data();
+      line_ += count_line_breaks({std::exchange(counted_to_, position), position});
       TRY(tag.is_end ? end_element(tag) : start_element(tag));
       if (tag.is_end && is_pain_payment(tag.name)) return fill_row(values_);
     }
@@ -122,7 +124,8 @@ class PainReader final : public Reader {
       payment_at_ = path_.size();
       row_.number = line_;
     }
-    if (tag.name == "InstdAmt") values_[kPainCurrency] = find_attribute(tag.attributes, "Ccy");
+    if (tag.name == "InstdAmt" && paths_.contains(std::string_view(path_).substr(payment_at_)))
+      values_[kPainCurrency] = find_attribute(tag.attributes, "Ccy");
     return {};
   }
 

@@ -110,7 +110,7 @@ void add_pay(Commands& commands) {
   add_payment_file_options(command, batch.file);
   command.add_option("--token", batch.token, "address or name of the ERC-20 token to pay in")->required();
   command.add_option("--total", batch.total, "pay only if the file adds up to this amount");
-  command.add_option("--out", batch.result_path, "result file (default: FILE with .result.csv or .result.xml)");
+  command.add_option("--out", batch.result_path, "result file (default: BATCH.result.csv or .xml, next to FILE)");
   command.add_flag("--dry-run", options->is_dry_run, "check the file and show its totals, but pay nothing");
   command.add_flag("--retry-failed", batch.retries_failed, "pay the rows whose earlier attempt has failed");
   command.add_flag("--yes", options->is_sure, "do not ask for confirmation");

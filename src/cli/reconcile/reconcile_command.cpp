@@ -81,14 +81,16 @@ Result<Answer> run_reconcile(ReconcileOptions options) {
   if (derived && request.from.empty() && request.to.empty() && !request.from_block && !request.to_block) {
     request.from_block = derived->first_block;
     request.to_block = derived->last_block;
-    std::move(*derived).select_transactions(rules);
+    derived->select_transactions(rules);
   }
   request.file = options.files.front();
   request.more_files.assign(options.files.begin() + 1, options.files.end());
   request.rules_sha256 = reconcile::sha256_of_text(text);
   request.now_ms = std::chrono::system_clock::now().time_since_epoch() / std::chrono::milliseconds(1);
   if (!request.proof_directory.empty()) request.write_proof = TRY(make_proof_writer(ledger->description()));
-  const auto summary = TRY(reconcile::run_reconciliation(rules, *ledger, request));
+  auto summary = TRY(reconcile::run_reconciliation(rules, *ledger, request));
+  if (derived && derived->unpaid_count > 0)
+    summary.doubts.omit(fmt::format("rows that the result does not list as paid: {}", derived->unpaid_count));
   const Verdict verdict = summary.verdict();
   return Answer{to_text(summary), to_json(summary), verdict.has_passed() ? kDone : kNotClean, verdict};
 }

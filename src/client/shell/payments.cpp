@@ -62,6 +62,14 @@ Result<TokenContract> find_token(const Profile& profile, const std::string& toke
   return TokenContract{address, {query_symbol(profile, address), static_cast<unsigned>(*count)}};
 }
 
+Result<bool> has_references(const client::Endpoint& endpoint, const Address& token) {
+  const auto probe = call_for_value({endpoint}, to_hex0x(token), "PAYMENTS_MAX()(uint256)");
+  if (probe) return true;
+  const Code code = probe.error().code;
+  if (code == Code::execution_reverted || code == Code::execution_failed || code == Code::not_found) return false;
+  return pass(probe);
+}
+
 Result<Balance> query_balance(const Profile& profile, const std::string& account, const std::string& token) {
   const auto group = TRY(client::connect(profile.endpoint));
   const Address address = TRY(resolve_account(profile, account));

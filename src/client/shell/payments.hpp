@@ -24,6 +24,9 @@ struct TokenContract {
 // Errors: bad_request, if the contract has no decimals().
 Result<TokenContract> find_token(const Profile& profile, const std::string& token);
 
+// Returns true if the token is a regulated one, which records references.
+Result<bool> has_references(const client::Endpoint& endpoint, const Address& token);
+
 Result<Balance> query_balance(const Profile& profile, const std::string& account, const std::string& token);
 
 struct Payment {

@@ -110,7 +110,8 @@ bool is_payment_method(std::string_view method) {
 PaymentRequest read_payment_request(const Caller& caller, TransactionKind kind, std::string_view method,
                                     const std::optional<std::string>& header_key, rpc::Params& params) {
   if (method == "eth_sendTransaction") return read_transaction(caller, kind, header_key, params);
-  PaymentRequest read{params.address(0, "account"), {.kind = Kind::list, .may_cancel_any = caller.is_unlimited}};
+  PaymentRequest read{params.address(0, "account"),
+                      {.kind = Kind::list, .may_cancel_any = caller.is_unlimited || caller.is_approver}};
   if (std::ranges::count(caller.accounts, read.account) == 0)
     params.refuse(fmt::format("{} is not allowed to sign as {}", caller.name, to_hex0x(read.account)), kRefused);
   if (method == "hanse_listPayments") return read;

@@ -127,6 +127,7 @@ Result<bool> Sender::queue_or_answer(Waiting& one, const Result<outbox::Added>* 
                                      std::optional<Error>& lookup_error) {
   SenderRequest& request = one.request;
   const Payment& given = request.payment;
+  const auto held = added != nullptr ? held_.end() : std::ranges::find(held_, given.id, &Payment::id);
   if (added != nullptr) {
     if (*added) one.content = (*added)->content;
     if (*added && !is_final((*added)->payment.state)) return true;
@@ -134,17 +135,17 @@ Result<bool> Sender::queue_or_answer(Waiting& one, const Result<outbox::Added>* 
     else request.reply(pass(*added), given);
   } else if (request.kind == Kind::get) {
     outbox::Lookup found = lookup_error ? std::unexpected(*lookup_error) : outbox_->find(given.id);
-    if (found && !*found && std::ranges::count(held_, given.id, &Payment::id) > 0) found = Payment{.id = given.id};
+    if (held != held_.end() && found && !is_final(found->value_or(*held).state)) found = *held;
     if (!found) lookup_error = Error{Code::timeout, found.error().text};
     if (!found) request.reply(std::unexpected(*lookup_error), given);
     else if (const std::optional<Payment>& payment = *found) request.reply({}, *payment);
     else request.reply(fail(Code::not_found, "there is no such payment"), given);
   } else {
-    const Payment known = TRY(outbox_->store().find(given.id)).value_or(given);
+    const Payment known = held != held_.end() ? *held : TRY(outbox_->store().find(given.id)).value_or(given);
     const bool may_cancel = request.may_cancel_any || known.caller == given.caller || is_final(known.state);
     const Result<void> cancelling = may_cancel ? outbox_->cancel(given.id, given.caller)
                                                : fail(Code::refused, "the payment belongs to another caller");
-    if (cancelling) std::erase_if(held_, [&](const Payment& held) { return held.id == given.id; });
+    if (cancelling && held != held_.end()) held_.erase(held);
     if (cancelling) return true;
     request.reply(cancelling, known);
   }
@@ -178,8 +179,14 @@ bool Sender::apply_approvals(Waiting& one) {
   if (request.kind == Kind::approve) {
     const auto held = std::ranges::find(held_, given.id, &Payment::id);
     if (held == held_.end() || held->digest != given.digest || held->caller == given.caller) {
-      request.reply(fail(Code::refused, "no other caller's payment with this ID and digest waits for an approval"),
-                    given);
+      // A repeated approval gets the outcome of the first.
+      const Payment known = outbox_->find(given.id).value_or(std::nullopt).value_or(Payment{.state = State::not_sent});
+      if (is_final(known.state)) request.reply({}, known);
+      else if (known.state == State::pending)
+        request.reply(fail(Code::timeout, "{}", outbox_->explain_wait(known)), known);
+      else
+        request.reply(fail(Code::refused, "no other caller's payment with this ID and digest waits for an approval"),
+                      given);
       return true;
     }
     given = std::move(*held);

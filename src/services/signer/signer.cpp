@@ -92,6 +92,21 @@ std::string approval_line(const Address& account, const outbox::Payment& approva
   return json.end_object().take() + "\n";
 }
 
+std::string denial_line(const std::string& caller, std::string_view method, std::string_view reason) {
+  JsonWriter json;
+  json.begin_object().key("time").text(utc_text(wall_clock_ms())).key("caller").text(caller);
+  return json.key("method").text(method).key("refused").text(reason).end_object().take() + "\n";
+}
+
+// Returns the most that any caller with a limit can spend in one transaction of this account and token.
+std::optional<U256> largest_payment(const std::vector<Caller>& callers, const Transaction& tx) {
+  std::optional<U256> largest;
+  for (const Caller& one : callers)
+    if (one.token && one.token->token == tx.to && std::ranges::contains(one.accounts, tx.sender))
+      largest = std::max(largest, one.token->amount_max ? one.token->amount_max : one.token->daily_max);
+  return largest;
+}
+
 // What the drafts of one round share.
 struct SigningRound {
   std::size_t node_index = 0;
@@ -215,6 +230,7 @@ Result<void> Signer::Impl::check_draft(const outbox::Draft& draft, SigningRound&
   const auto found = std::ranges::find(callers, draft.caller, &Caller::name);
   if (found == callers.end()) return fail(Code::refused, "caller {} has been removed", draft.caller);
   Caller caller = *found;
+  const std::optional<U256> in_flight_max = largest_payment(callers, tx);
   lock.unlock();
   if (draft.kind == reservation) caller = {caller.name, {}, caller.accounts, {}, caller.value_max, caller.is_unlimited};
   TRY(check_rights(caller, tx));
@@ -224,7 +240,9 @@ Result<void> Signer::Impl::check_draft(const outbox::Draft& draft, SigningRound&
     round.spent[limits.token] = spending.at(tx.sender).query(limits.token, wall_clock_ms() / 1000, round.node_index);
   const Result<Spent>& spent = round.spent[limits.token];
   if (!spent) return fail(Code::refused, "cannot read the daily total: {}", spent.error().text);
-  return check_daily_limit(limits, *spent, tx.nonce, TRY(check_token_call(limits, tx)));
+  const U256 amount = TRY(check_token_call(limits, tx));
+  caller.token->amount_max = in_flight_max;
+  return check_daily_limit(limits, *spent, tx.nonce, amount);
 }
 
 std::vector<Result<Bytes>> Signer::Impl::sign_drafts(std::span<const outbox::Draft> drafts, std::size_t node_index) {
@@ -259,6 +277,7 @@ void Signer::Impl::start_senders(const SignerConfig& config) {
     options.nodes.push_back(outbox::connector(url, sender.group, kNodeTimeoutMs));
   for (const auto& [account, key] : keys) {
     std::vector<outbox::Transport> nodes;
+    nodes.reserve(sender.nodes.size());
     for (const net::ServerUrl& url : sender.nodes) nodes.push_back(outbox::batching_transport(url, kNodeTimeoutMs));
     spending.try_emplace(account, account, std::move(nodes));
   }
@@ -273,12 +292,16 @@ void Signer::Impl::dispatch(const Caller& caller, const net::HttpRequest& reques
                             rpc::Params& params, rpc::Reply reply) {
   if (reader && is_payment_method(method)) {
     auto [account, read] = read_payment_request(caller, sent_kind, method, idempotency_header(request), params);
+    if (!params.ok() && params.refusal().error().code == kNotSigned)
+      std::ignore = log.append(denial_line(caller.name, method, params.refusal().error().message));
     if (!params.ok()) return reply(params.refusal());
     if (read.kind == SenderRequest::Kind::approve)
       if (const auto logged = log.append(approval_line(account, read.payment)); !logged)
         return reply(rpc::refuse(kNotSigned, logged.error().text));
     const auto shared = std::make_shared<rpc::Reply>(std::move(reply));  // Only one of the two functions is called.
-    read.reply = [kind = read.kind, shared](const Result<void>& result, const outbox::Payment& payment) {
+    read.reply = [this, kind = read.kind, shared](const Result<void>& result, const outbox::Payment& payment) {
+      if (kind == SenderRequest::Kind::approve && !result && result.error().code == Code::refused)
+        std::ignore = log.append(denial_line(payment.caller, "hanse_approvePayment", result.error().text));
       (*shared)(render_payment(kind, result, payment));
     };
     if (read.kind == SenderRequest::Kind::list)

@@ -149,7 +149,11 @@ Result<SignerConfig> parse_signer_config(std::string_view text, const std::strin
 }
 
 Result<SignerConfig> load_signer_config(const std::string& folder) {
-  return parse_signer_config(TRY(read_small_file(config_file_of(folder))), folder);
+  auto config = TRY(parse_signer_config(TRY(read_small_file(config_file_of(folder))), folder));
+  const auto sender = std::ranges::find_if(config.callers, &Caller::must_send_through_signer);
+  if (sender == config.callers.end() || !config.sender.nodes.empty()) return config;
+  return fail(Code::bad_config, "{}: caller {} has a daily limit or needs approvals, so [sender] needs rpc",
+              config_file_of(folder), sender->name);
 }
 
 std::string section_of(const Caller& caller) {

@@ -72,7 +72,8 @@ Result<std::vector<std::string>> back_up_signer(const std::string& folder, const
   TRY(load_signer_config(folder));
   std::error_code error;
   if (fs::exists(to, error) && !fs::is_empty(to, error)) return fail(Code::bad_request, "{} is not empty", to);
-  const std::vector<fs::directory_entry> entries{fs::recursive_directory_iterator(folder, error), {}};
+  const std::vector<fs::directory_entry> entries{
+      fs::recursive_directory_iterator(folder, fs::directory_options::follow_directory_symlink, error), {}};
   if (!error) fs::create_directories(to, error);
   if (!error) fs::permissions(to, fs::perms::owner_all, error);
   std::vector<std::string> left_out;

@@ -64,7 +64,7 @@ Result<U256> check_token_call(const TokenLimits& limits, const Transaction& tx) 
 }
 
 Result<void> check_daily_limit(const TokenLimits& limits, const Spent& spent, std::uint64_t nonce, const U256& amount) {
-  if (!limits.daily_max) return {};
+  if (!limits.daily_max || amount.is_zero()) return {};  // An allowance can always be revoked.
   U256 left = *limits.daily_max;
   if (!subtract_from(left, spent.amount) || !subtract_from(left, amount))
     return fail(Code::refused, "the account has spent {} in the last 24 hours, and this caller's limit is {}",

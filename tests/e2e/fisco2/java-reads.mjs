@@ -68,7 +68,7 @@ async function checkStatus(chain, read, sealers, isSm) {
     assert.equal(await read('getSystemConfigByKey', key), (await rpc(chain.native(0), 'getSystemConfigByKey', '1', '', key)).value);
 }
 
-async function checkErrors(chain, connection, read, { counted }) {
+async function checkErrors(chain, read) {
   assert.equal(await read('getTransactionReceipt', kUnknownHash), null);
   assert.equal(await read('getTransactionByHash', kUnknownHash), null);
   await assert.rejects(read('getBlockByNumber', 99, false), /-40004.*block 99 does not exist/);
@@ -85,5 +85,5 @@ export async function checkJavaReads(chain, connection, receipts, isSm) {
   for (const receipt of Object.values(receipts)) await checkTransaction(connection, read, receipt);
   await checkBlocks(read, receipts, sealers);
   await checkStatus(chain, read, sealers, isSm);
-  await checkErrors(chain, connection, read, receipts);
+  await checkErrors(chain, read);
 }

@@ -36,8 +36,12 @@ async function checkTable(chain, { token, path, run, save, pay, balances }) {
   assert.deepEqual(await paid(), [2501, 200_000, 100]);
   await expectExit(0, /No differences/, reconcile());
   await expectExit(3, /differences?/i, reconcile('--from-block', '0'));
-  save('jan.result.csv', readFileSync(result, 'utf8').replace('2000.00', '2000.01'));
-  await expectExit(3, /differences?/i, reconcile());
+  const text = readFileSync(result, 'utf8');
+  for (const [from, to] of [['2000.00', '2000.01'], [',C,', ',X,'], [',paid,', ',failed,']]) {
+    save('jan.result.csv', text.replace(from, to));
+    assert.equal((await reconcile()).status, 3, to);
+  }
+  await expectExit(1, /not a result of this account/, run('pay', file, '--batch', 'jan', '--token', token.target, '--from', 'test1', '--rpc', chain.web3(0)));
 
   await expectExit(1, /line 3: .*already paid/, pay(save('edited.csv', csvOf([[eve, '1', 'new'], [bob, '3000', '工资']])), '--batch', 'jan'));
   await expectExit(0, /paid +4 payments/, pay(file, '--batch', 'feb', '--rpc', chain.native(0), '--group', 'group0'));
@@ -47,16 +51,17 @@ async function checkTable(chain, { token, path, run, save, pay, balances }) {
 async function checkMessage(chain, { path, run, save, pay, balances }) {
   const transfer = (id, amount) => `<CdtTrfTxInf><PmtId><EndToEndId>${id}</EndToEndId></PmtId><Amt><InstdAmt Ccy="EUR">${amount}</InstdAmt></Amt>
     <CdtrAcct><Id><IBAN>DE02120300000000202051</IBAN></Id></CdtrAcct></CdtTrfTxInf>`;
-  const group = (id, body) => `<PmtInf><PmtInfId>${id}</PmtInfId><PmtMtd>TRF</PmtMtd><ReqdExctnDt>2026-01-01</ReqdExctnDt>${body}</PmtInf>`;
+  const group = (id, body) => `<PmtInf><PmtInfId>${id}</PmtInfId><PmtMtd>TRF</PmtMtd><ReqdExctnDt>2026-01-01</ReqdExctnDt>
+    <DbtrAcct><Id><IBAN>OURS</IBAN></Id></DbtrAcct>${body}</PmtInf>`;
   const file = save('order.xml', `<Document xmlns="urn:iso:std:iso:20022:tech:xsd:pain.001.001.03"><CstmrCdtTrfInitn>
     <GrpHdr><MsgId>M&amp;1</MsgId><NbOfTxs>2</NbOfTxs></GrpHdr>${group('G1', transfer('a&lt;b', '1.5'))}${group('G2', transfer('c', '2'))}
     </CstmrCdtTrfInitn></Document>`);
   await expectExit(1, /--payees/, pay(file));
-  const accountsFile = save('accounts.csv', `IBAN,Address\nde02 1203 0000 0000 2020 51,${kPayees[9]}\n`);
+  const accountsFile = save('accounts.csv', `IBAN,Address\nde02 1203 0000 0000 2020 51,${kPayees[9]}\nOURS,${accounts[0].address}\n`);
   for (let i = 0; i < 2; i++) await expectExit(0, /paid +2 payments, 3.50 EUR/, pay(file, '--payees', accountsFile));
   assert.deepEqual(await balances([kPayees[9]]), [350]);
-  assert.match(readFileSync(path('order.result.xml'), 'utf8'), /a&#60;b<\/OrgnlEndToEndId><TxSts>ACSC/);
-  await expectExit(0, /No differences/, run('reconcile', path('order.result.xml'), '--rpc', chain.web3(0)));
+  assert.match(readFileSync(path('m-1.result.xml'), 'utf8'), /a&#60;b<\/OrgnlEndToEndId><TxSts>ACSC/);
+  await expectExit(0, /No differences/, run('reconcile', path('m-1.result.xml'), '--rpc', chain.web3(0)));
 }
 
 // This token has no references, and returns false for an odd amount.

@@ -13,7 +13,7 @@ const tokenCall = ({ token }, signer, id, name, ...args) =>
 export async function approvals(chain) {
   const desk = await openDesk(chain), signer = await Signer.make(chain, [chain.web3(0)]), [ann] = kPayees;
   const clerk = signer.allow('clerk', '--token', desk.token.target, '--rpc', chain.web3(0), '--approval-above', '100.00 EUR');
-  const chief = signer.allow('chief', '--approves');
+  const chief = signer.allow('chief', '--approves'), other = signer.allow('other');
   const ask = async (url, ...call) => (await signer.batch([call], url))[0];
   const send = (url, id, cents) => ask(url, ...tokenCall(desk, signer, id, 'transfer', ann, cents));
   const held = async () => (await ask(chief, 'hanse_listPayments', signer.account)).result;
@@ -31,7 +31,10 @@ export async function approvals(chain) {
     assert.match((await approve(clerk, large)).error.message, /may not approve/);
     assert((await approve(chief, { ...large, digest: ethers.ZeroHash })).error);
     assert.deepEqual(await desk.balances([ann]), [10_000]);
-    assert((await approve(chief, large)).result);
+    assert.match((await ask(other, 'hanse_cancelPayment', signer.account, 'large')).error.message, /another caller/);
+    for (let i = 0; i < 2; i++) assert((await approve(chief, large)).result);
+    await send(clerk, 'unwanted', 20_000);
+    assert.equal((await ask(chief, 'hanse_cancelPayment', signer.account, 'unwanted')).result.status, 'cancelled');
     assert((await send(clerk, 'large', 10_001)).result);
     assert.equal((await send(clerk, 'large', 10_002)).error.code, -32004);
 
@@ -42,6 +45,7 @@ export async function approvals(chain) {
     assert.deepEqual([await held(), await desk.balances([ann])], [[], [40_101]]);
     const log = readFileSync(join(signer.dir, 'signed.log'), 'utf8');
     assert(log.includes(`"payments":[{"payee":"${ann}","amount":"10001"}]`) && log.includes('"caller":"chief","approves":"large"'), log);
+    assert.match(log, /"caller":"chief","method":"eth_sendTransaction","refused"[^]*"method":"hanse_approvePayment","refused"/);
 
     assert.equal((await desk.run('doctor', signer.dir)).status, 0);
     writeFileSync(join(signer.dir, 'api.key'), 'a secret');
@@ -62,6 +66,7 @@ export async function limits(chain) {
   for (const name of ['first', 'second']) {
     const signer = await Signer.make(chain, [chain.web3(0)], { name });
     signer.url = signer.allow('clerk', '--token', desk.token.target, '--rpc', chain.web3(0), '--amount-max', '10', '--daily-max', '300 EUR', '--payees', ...allowed);
+    signer.smallUrl = signer.allow('small', '--token', desk.token.target, '--rpc', chain.web3(0), '--amount-max', '1', '--daily-max', '300 EUR');
     signers.push(signer);
   }
   let state = option('seed', 1), id = 0;
@@ -76,7 +81,9 @@ export async function limits(chain) {
   try {
     for (let round = 0; round < 4; round++) {
       await Promise.all(signers.map(signer => signer.start()));
-      const responses = await Promise.all([...signers, ...signers].map(signer => signer.batch(Array.from({ length: 12 }, () => request(signer)))));
+      const responses = await Promise.all([
+        ...[...signers, ...signers].map(signer => signer.batch(Array.from({ length: 12 }, () => request(signer)))),
+        ...signers.map(signer => signer.batch(Array.from({ length: 12 }, () => tokenCall(desk, signer, `p${id++}`, 'transfer', allowed[0], 100)), signer.smallUrl))]);
       for (const { error } of responses.flat()) causes.add(error?.message.match(/may not pay|in one transaction|24 hours/)?.[0] ?? error?.message);
       for (const signer of signers) {
         await signer.kill();

@@ -128,6 +128,7 @@ void with_committed(const Group& group, Params& params, Reply reply, Responder r
       });
 }
 
+// NOLINTBEGIN(clang-analyzer-cplusplus.NewDeleteLeaks): the analyser misses that a callback frees its closure.
 void submit_and_wait(const Group& group, Params& params, Reply reply, const Responder& respond) {
   const auto on_commit = [news = group.news, respond](const TransactionView& view, Reply reply) {
     if (!view.receipt) {
@@ -142,6 +143,7 @@ void submit_and_wait(const Group& group, Params& params, Reply reply, const Resp
            node->send(port::WaitReceipt{hash, timeout_ms}, then(std::move(reply), wait_error, on_commit));
          });
 }
+// NOLINTEND(clang-analyzer-cplusplus.NewDeleteLeaks)
 
 // A zlib stream in Base64, as a JSON string.
 Outcome compressed(const std::string& json) {
