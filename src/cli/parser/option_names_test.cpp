@@ -106,8 +106,8 @@ TEST_F(OptionNames, ANameTakesTheSameKindOfValueInAllCommands) {
       "dev --accounts",
       "bench run --accounts",
       "bench prepare --accounts",
-      // This is a batch's size. `pay` has a batch's name.
-      "bench run --batch",
+      // This names a batch. In `bench`, it is a size.
+      "pay --batch",
       // These also accept a hash or "latest".
       "proof make --block",
       "export run --to-block",

@@ -2,7 +2,9 @@
 // Copyright the Hanse authors
 // The stage `nodes` of files.mjs: keys, projects, and the life of a node that hosts groups. steps.mjs has the notation.
 import assert from 'node:assert/strict';
+import { once } from 'node:events';
 import { chmodSync, readFileSync, readdirSync, renameSync, rmSync, statSync } from 'node:fs';
+import { createServer } from 'node:http';
 import { join } from 'node:path';
 import { accounts, ethers, post, root, setKey, transfer } from '../harness/chain.mjs';
 import { expectMarker, leasePorts, read, readOnly, remember, saveAs, write } from './steps.mjs';
@@ -44,6 +46,16 @@ async function addBlocks({ url, payee }) {
 }
 
 function exportShowsMarker() { expectMarker(readFileSync('hanse.db', 'latin1')); }
+
+async function startWebhook({ cleanUps }) {
+  const server = createServer((request, response) => request.resume().on('end', () => response.end()));
+  await once(server.listen(0, '127.0.0.1'), 'listening');
+  cleanUps.push(() => server.close());
+  write('webhook.secret', `whsec_${btoa('s'.repeat(32))}\n`);
+  write('webhook.ini', `[sink]\ntype = webhook\nurl = http://127.0.0.1:${server.address().port}\nsecret_file = webhook.secret\nstate_directory = webhook\n`);
+}
+
+function writePayroll({ test0 }) { write('payroll.csv', `Payee,Amount,Reference\n${test0},1,A\n`); }
 
 function writeStatement({ payee, url }) {
   write('rules.ini', `[source]\nurl = ${url}\n[chain]\ntable = transactions\n[field.payee]\nfile = Payee\nchain = to_address\n[amount]\nfile = Amount\nchain = value\ncurrency = none\n[match.payee]\nkeys = payee\n`);
@@ -95,7 +107,7 @@ export const kNodes = {
       { line: 'crypto group sign jury approved --key member.key', after: saveAs('signature') },
       'crypto group verify jury signature approved', 'crypto group open jury signature approved'),
     'signer add-key signer --from test0 --password-file password', 'signer allow signer payments --from {test0}',
-    { line: 'signer run signer --password-file password', prints: /http/ },
+    { line: 'signer run signer --password-file password', prints: /http/ }, 'backup signer signer-copy',
     'ca new fabric-ca --port 0 --password-file password', 'ca password fabric-ca admin --password-file password',
     { line: 'ca run fabric-ca', prints: /https:/ },
     { line: 'dev --free-ports --no-open --dump-state state.json', prints: /http:/ },
@@ -112,6 +124,7 @@ export const kNodes = {
     'console {node} set-label address={payee} label={input}', 'proof make proof.json --receipt {payment} {at}',
     'export init {at}', 'export run --to-block latest {at}', exportShowsMarker, 'export status', 'export verify', writeStatement,
     { line: 'reconcile rules.ini statement.csv --report report.html --rpc-token-file admin.key', status: 3 },
+    startWebhook, 'export run webhook.ini --to-block 2 {at}', 'export replay webhook.ini --from-block 1 {at}',
     { line: 'light run --genesis {node}/groups/group0/genesis --port 0 --dir light {at}', prints: /http:/ },
     { line: 'audit search {node} --text {payee} --limit 1', after: expectMarker },
     'backup {node} encrypted/backup', 'backup {node} encrypted/series --keep 1', 'drill encrypted/backup --into encrypted/drill',
@@ -135,6 +148,7 @@ export const kNodes = {
     'contract send {cash} grantRole(bytes32,address) {issuerRole} {test0} --from test0 {at}',
     'contract send {holders} setAdmitted(address[],bool) [{test0},{test1}] true --from test0 {at}',
     'contract send {cash} mint(address,uint256,string) {test0} 100 funding --from test0 {at}', writeWalletKeys,
+    writePayroll, 'pay payroll.csv --batch january --token {cash} --from test0 {at}',
     'confidential set-auditor --token {cash} {wallet} {at}', 'confidential register --token {cash} {wallet} {at}',
     'confidential deposit 100 --token {cash} --from test0 {at}',
     { line: 'confidential transfer test0 1 --token {cash} {wallet} {at} -o json', after: remember('hidden', 'transaction') },

@@ -5,7 +5,7 @@
 const verbs = (noun, names) => names.split(' ').map(verb => `${noun} ${verb}`);
 
 export const kWithoutVerdict = [
-  'dev', 'new', 'transfer', 'shell', 'console', 'restore', 'man', 'completion',
+  'dev', 'new', 'transfer', 'pay', 'shell', 'console', 'restore', 'man', 'completion',
   ...verbs('contract', 'compile deploy send add list remove library'), ...verbs('chain', 'new assemble invite join start stop'),
   ...verbs('account', 'new list import export convert mnemonic derive split recover'), ...verbs('outbox', 'finish cancel'),
   ...verbs('amop', 'publish subscribe'), ...verbs('profile', 'add list remove'), 'light run',
@@ -24,7 +24,7 @@ export const kWithoutVerdict = [
   ...verbs('audit', 'search acknowledge'), ...verbs('recover', 'chain lost collect apply resume'),
   ...verbs('archive', 'make restore prove'), ...verbs('storage', 'move rebuild-journal prune'),
   ...verbs('migrate ethereum', 'init import manifest sign switch'),
-  ...verbs('migrate', 'init import import-orderer export-orderer maintenance'), ...verbs('export', 'init run'),
+  ...verbs('migrate', 'init import import-orderer export-orderer maintenance'), ...verbs('export', 'init run replay'),
   ...verbs('channel', 'new join update prove snapshot join-snapshot leave archive unarchive'),
   ...verbs('chaincode', 'run deploy invoke query'), ...verbs('ca', 'new import run password pseudonyms trace'),
 ];

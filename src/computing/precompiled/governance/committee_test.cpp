@@ -203,6 +203,11 @@ TEST_P(CommitteeVotes, OneProposalIsOpenForEachThing) {
 
 TEST_P(CommitteeVotes, AnUnconfirmedFlagThatTheLastReleaseLacksIsAnUnknownKey) {
   for (const NamedFeature& one : std::span(kFeatures).subspan(std::to_underlying(Feature::payment_ids))) {
+    if (one.feature == Feature::fisco2_addresses) continue;  // Only a genesis can set it.
+    if (one.feature == Feature::fisco2_rules_v2) {
+      config.chain_id = config.group_id = "1";
+      for (const Feature base : {Feature::native_rules, Feature::fisco2_rules}) config.features.set(base);
+    }
     config.features.bits &= ~(1ULL << std::to_underlying(one.feature));
     govern({1, 1, 1});
     const std::string key = "feature_" + std::string(one.name);
