@@ -94,7 +94,7 @@ async function checkPayments(chain) {
 
   assert.equal(lastResult('deploy Points.json 10000 --value 2gwei\nbalance Points').base_units, '2000000000');
   assert.deepEqual(lastResult(`transfer test1 12.5 --token Points\ncall Points balanceOf ${accounts[1].address}`).values, ['1250']);
-  assert.equal(chain.run('balance', '--token', 'Points'), '87.5 PTS\n');
+  assert.equal(chain.run('balance', '--token', 'Points'), '87.50 PTS\n');
   lastResult('deploy Vintage.json');
   assert.equal(chain.run('balance', '--token', 'Vintage'), '0 OLD\n');
   chain.run('contract', 'remove', 'Vintage');
@@ -104,7 +104,7 @@ async function checkPayments(chain) {
   expectOutput(2, /must not be empty/, 'transfer', 'test1', '1', '--token', '');
   expectOutput(2, /--rpc: the value is empty/, 'transfer', 'test1', '1', '--from', 'test0', '--rpc', '');
   chain.run('contract', 'send', 'Points', 'rename', '\x1b[2J');
-  assert.equal(chain.run('balance', 'test1', '--token', 'Points'), '12.5 \\x1b[2J\n');
+  assert.equal(chain.run('balance', 'test1', '--token', 'Points'), '12.50 \\x1b[2J\n');
   expectOutput(0, /only simulates/, 'contract', 'call', 'Points', 'rename', 'X');
   expectOutput(0, /no contract at 0x7777/, 'contract', 'send', recipient, 'deposit()');
   const simulateTransfer = (...options) => lastResult(`call Points transfer ${recipient} 2000`, ...options).values;

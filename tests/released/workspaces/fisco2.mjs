@@ -33,8 +33,13 @@ async function readGroup(url, { last, inventory }) {
   for (let number = 0; number <= last; number++) {
     const tag = ethers.toQuantity(number), block = await ask('getBlockByNumber', tag, true);
     const receipts = await Promise.all(block.transactions.map(({ hash }) => ask('getTransactionReceipt', hash)));
+    const batch = await ask('getBatchReceiptsByBlockNumberAndRange', tag, '0', '-1', false);
+    // The 2.x API derives its own roots, and shows no sealers for block 0. The 3.x API has what is stored.
+    const { txsRoot: transactionsRoot, receiptsRoot, sealerList } = await rpc(url, 'getBlockByNumber', '1', '', number, true, true);
+    batch.blockInfo.receiptRoot = receiptsRoot;
+    if (number === 0) block.sealerList = sealerList.map(id => id.replace('0x', ''));
     // Each node keeps the signatures of another quorum.
-    blocks.push({ block: { ...block, signatureList: null }, receipts, batch: await ask('getBatchReceiptsByBlockNumberAndRange', tag, '0', '-1', false) });
+    blocks.push({ block: { ...block, transactionsRoot, receiptsRoot, signatureList: null }, receipts, batch });
   }
   return {
     blocks,
