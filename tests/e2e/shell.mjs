@@ -237,11 +237,11 @@ async function checkTerminal(chain) {
     ['\x03', /> $/],
     ['balanse\n', /did you mean.*balance[^]*> $/i],
     ['use acc\ttest1\n', /test1@[^]*> $/],
-    ['bal\t--tok\t\t\n', /12.5 积分[^]*> $/],
+    ['bal\t--tok\t\t\n', /12.50 积分[^]*> $/],
     [' block 0\n', /parentHash[^]*> $/],
     ['confidential transfer test1 12.34\n', /--token[^]*> $/],
   ]);
-  await onTerminal([['\x1b[A\n', /87.5 积分[^]*> $/]]);
+  await onTerminal([['\x1b[A\n', /87.50 积分[^]*> $/]]);
   assert.doesNotMatch(readFileSync('.hanse/history', 'utf8'), /12\.34/);
   assert.equal(statSync('.hanse/history').mode & 0o777, 0o600);
 }

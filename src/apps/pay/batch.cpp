@@ -24,7 +24,7 @@ using outbox::State;
 constexpr std::uint64_t kRowGasLimit = 1'000'000;
 
 Result<void> for_each_chunk(const reconcile::Spool& spool, const std::function<Result<void>(std::span<Row>)>& visit) {
-  constexpr std::size_t kChunkRows = 1'000;  // The size of a JSON-RPC batch, and of an account's share of a pool.
+  constexpr std::size_t kChunkRows = 5'000;  // Half of a signer's default queue.
   std::vector<Row> rows;
   TRY(spool.for_each([&](std::string_view item) -> Result<void> {
     rows.push_back(TRY(tars::decode<Row>(as_bytes(item))));

@@ -2,6 +2,7 @@
 // Copyright the Hanse authors
 #include "apps/pay/submit.hpp"
 
+#include <future>
 #include <thread>
 
 #include "base/hex.hpp"
@@ -34,19 +35,34 @@ outbox::Request request_to_send(const Address& account, const outbox::Payment& p
   return {"eth_sendTransaction", json.key("idempotencyKey").text(payment.id).end_object().end_array().take()};
 }
 
-Result<void> ask_signer(const outbox::Transport& signer, const Address& account,
+// A signer responds to a batch when all of it is executed, so several batches keep it busy.
+std::vector<outbox::Response> ask_in_parallel(std::span<const outbox::Transport> connections,
+                                              std::span<const outbox::Request> requests) {
+  std::vector<std::future<std::vector<outbox::Response>>> parts;
+  for (const outbox::Transport& connection : connections) {
+    const std::size_t count = requests.size() / (connections.size() - parts.size());
+    parts.push_back(std::async(std::launch::async, connection, requests.first(count)));
+    requests = requests.subspan(count);
+  }
+  std::vector<outbox::Response> responses;
+  for (auto& part : parts) std::ranges::move(part.get(), std::back_inserter(responses));
+  return responses;
+}
+
+Result<void> ask_signer(const std::vector<outbox::Transport>& connections, const Address& account,
                         const std::vector<outbox::Payment>& payments, Refusals& refusals) {
   constexpr std::int32_t kReverted = 3, kOutcomeUnknown = -32002;
   std::vector<outbox::Request> requests;
   requests.reserve(payments.size());
   for (const outbox::Payment& payment : payments) requests.push_back(request_to_send(account, payment));
-  const std::vector<outbox::Response> responses = signer(requests);
+  const std::vector<outbox::Response> responses = ask_in_parallel(connections, requests);
   Result<void> all;
   for (std::size_t i = 0; i < payments.size(); ++i) {
     const Result<std::string>& result = responses[i].result;
     if (result || result.error().rpc_code == kReverted) continue;
-    if (result.error().rpc_code == 0 || result.error().rpc_code == kOutcomeUnknown) all = pass(result);
-    else refusals[payments[i].id] = result.error().text;
+    const Error& error = result.error();
+    if (error.rpc_code == 0 || error.rpc_code == kOutcomeUnknown || error.text.contains("is busy")) all = pass(result);
+    else refusals[payments[i].id] = error.text;
   }
   return all;
 }
@@ -66,10 +82,11 @@ Result<Submit> submit_with_key(const client::Endpoint& endpoint, const KeyPair& 
 
 Result<Submit> submit_to_signer(const net::ServerUrl& signer, const Address& account) {
   constexpr std::uint32_t kTimeoutMs = 40'000;  // A signer responds within 30 s.
-  outbox::Transport transport = outbox::batching_transport(signer, kTimeoutMs);
-  if (!TRY(outbox::call_one(transport, {"eth_accounts", "[]"})).contains(to_hex0x(account)))
+  std::vector<outbox::Transport> connections(8);
+  for (outbox::Transport& one : connections) one = outbox::batching_transport(signer, kTimeoutMs);
+  if (!TRY(outbox::call_one(connections.front(), {"eth_accounts", "[]"})).contains(to_hex0x(account)))
     return fail(Code::bad_request, "the signer's token does not allow payments from {}", to_hex0x(account));
-  return std::bind_front(ask_signer, std::move(transport), account);
+  return std::bind_front(ask_signer, std::move(connections), account);
 }
 
 }  // namespace hanse::pay

@@ -92,7 +92,7 @@ export async function files(chain) {
 
 const payroll = count => Array.from({ length: count }, (_, i) => [kPayees[i % kPayees.length], `1.${String(i % 100).padStart(2, '0')}`, `S-${i}`]);
 
-// The command, the signer and a node are killed in turn. The last run has another node, and the key instead of the signer.
+// The signer, its node and the command are killed in turn. The last run has another node, and the key instead of the signer.
 export async function faults(chain) {
   const desk = await openDesk(chain), rows = payroll(option('rows', 10_000)), file = desk.save('payroll.csv', csvOf(rows));
   const signer = await (await Signer.make(chain, [chain.web3(1), chain.web3(2)])).start();
@@ -101,17 +101,17 @@ export async function faults(chain) {
   const start = () => desk.pay(file, '--batch', 'payroll', '--signer-url', signer.url);
   const kill = async command => { command.child.kill('SIGKILL'); assert.equal((await command).status, 'SIGKILL', 'it had finished'); };
   try {
-    let command = start();
+    const nodePid = chain.pids()[1], command = start();
     await reach(0.05);
-    await kill(command);
-    command = start();
-    await reach(0.25);
     await signer.kill();
     await signer.start();
-    await reach(0.45);
-    process.kill(chain.pids()[1], 'SIGKILL');
-    await reach(0.65);
+    await reach(0.2);
+    process.kill(nodePid, 'SIGKILL');
+    await reach(0.35);
     await kill(command);
+    const again = start();
+    await reach(0.55);
+    await kill(again);
     desk.save('payroll.csv', csvOf(rows.toReversed()));
     await expectExit(0, new RegExp(`paid +${rows.length} payments`), desk.pay(file, '--batch', 'payroll', '--rpc', chain.web3(3)));
   } finally { await signer.kill(); }
