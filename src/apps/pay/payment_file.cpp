@@ -2,6 +2,8 @@
 // Copyright the Hanse authors
 #include "apps/pay/payment_file.hpp"
 
+#include <re2/re2.h>
+
 #include <ctime>
 
 #include "apps/pay/amount_column.hpp"
@@ -20,6 +22,16 @@ constexpr std::size_t kReferenceBytesMax = 140, kRowCountMax = 2'000'000;
 std::string cleaned(std::string_view text) {
   std::string buffer;
   return std::string(reconcile::clean_cell(text, buffer));
+}
+
+// A spreadsheet rewrites such text, for example 2027-01 as Jan-27, and the row would then get a new ID.
+bool looks_like_date(std::string_view reference) {
+  constexpr std::string_view kMonth = "(jan|feb|mar|mrz|apr|may|mai|jun|jul|aug|sep|oct|okt|nov|dec|dez)";
+  static const RE2 kDate(
+      std::string(R"((?i)\d{1,2}[-/]\d{1,2}|(19|20)\d\d[-/](0?[1-9]|1[0-2])|(0?[1-9]|1[0-2])[-/](19|20)\d\d|)"
+                  R"(\d{1,2}[-/.]\d{1,2}[-/.](\d\d){1,2}|(19|20)\d\d[-/.]\d{1,2}[-/.]\d{1,2}|(\d+[年月日]){2,3}|)") +
+      fmt::format(R"(\d+[-/. ]+{0}([-/. ]+\d+)?|{0}[-/. ]+\d+)", kMonth));
+  return RE2::FullMatch(std::string(reference), kDate);
 }
 
 // A row's line, and the hash of something that it may share with other rows.
@@ -183,6 +195,9 @@ class PaymentFileReader {
     if ((!is_number && cell.type != tabular::CellType::text) ||
         reconcile::is_damaged_id(text, is_number && is_workbook(reader_.info().format)))
       return fail(Code::bad_request, "a spreadsheet has converted the reference to {}; format the column as text",
+                  printable(text));
+    if (!is_message() && looks_like_date(text))
+      return fail(Code::bad_request, "the reference {} looks like a date, which spreadsheets rewrite; add a prefix",
                   printable(text));
     if (text.ends_with(".0") && reconcile::is_all_digits(std::string_view(text).substr(0, text.size() - 2)))
       text.resize(text.size() - 2);  // Tools such as pandas write 123 as 123.0.

@@ -73,6 +73,15 @@ TEST(PaymentFile, NamesTheLineOfABadRow) {
   }
 }
 
+TEST(PaymentFile, RejectsReferencesThatASpreadsheetTakesForDates) {
+  const auto read = [](const std::string& text) { return read_rows("Payee,Amount,Reference\n{0},1," + text); };
+  for (const char* text :
+       {"2027-01", "Jan-27", "1-2", "02-Jan", "1/2/2027", "01.02.27", "2027-01-02", "01. Mrz", "1月2日"})
+    EXPECT_TRUE(read(text).contains("looks like a date")) << text;
+  for (const char* text : {"S-2027-01", "2027-0001", "20270102", "2027.1", "JANSSEN-1"})
+    EXPECT_TRUE(read(text).starts_with("pay:")) << text;
+}
+
 TEST(PaymentFile, GuessesNothing) {
   const std::pair<const char*, const char*> cases[] = {
       {"Payee,Amount,Reference\n{0},2.000,A\n", "--decimal-separator"},

@@ -10,7 +10,7 @@ namespace {
 constexpr Address kLifeCycle = built_in(0x1007), kGovernance = built_in(0x1008);
 constexpr std::string_view kGrantMember = "grantCommitteeMember(address)", kGrantOperator = "grantOperator(address)";
 
-// Three governors, of whom two pass any proposal.
+// The committee has three governors, and two votes pass any proposal.
 struct Fisco2Governance : CommitteeVotes {
   const Address user = vm::address(0x777);
 

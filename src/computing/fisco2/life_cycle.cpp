@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// ContractLifeCycle on Hanse's permissions. A contract's manager is its administrator, so it has at most one, whom the
-// committee appoints.
+// ContractLifeCycle on Hanse's permissions. A contract's only manager is its administrator, and the committee
+// appoints that account.
 #include "computing/fisco2/votes.hpp"
 #include "computing/precompiled/permissions/permissions.hpp"
 

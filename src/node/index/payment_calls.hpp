@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
 // Decodes the payments that a transaction asks a token to make. A failed transaction has no events, so only its input
-// says whom it would have paid.
+// names the payees.
 #pragma once
 
 #include "protocol/transaction.hpp"

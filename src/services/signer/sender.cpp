@@ -168,7 +168,7 @@ Result<void> Sender::hold(const Payment& payment) {
       .code = Code::refused, .text = "the payment waits for a second caller's approval", .rpc_code = kNeedsApproval});
 }
 
-// Replies and returns true, unless the request can go on. An approval goes on as the payment that it releases.
+// Returns true if it has replied. A valid approval is replaced with the payment that it releases.
 bool Sender::apply_approvals(Waiting& one) {
   SenderRequest& request = one.request;
   Payment& given = request.payment;

@@ -1,7 +1,7 @@
 <!-- SPDX-License-Identifier: Apache-2.0 -->
 <!-- Copyright the Hanse authors -->
 <script setup lang="ts">
-// How much a transaction's sender moves, for whom and why: the words after "sent".
+// Shows a payment's amount, parties and reference, as the words after "sent".
 import AddressLink from '../components/AddressLink.vue';
 import { cut, visible } from '../text/format';
 import { t } from '../text/language';
