@@ -16,6 +16,7 @@ import staging
 Inclusion = Literal["static", "headers", "bundled", "system"]
 # dpkg-query and tools/arm64_root print this for each package.
 DEBIAN_FORMAT = "${Package} ${Version} ${source:Package} ${source:Version}\n"
+DEBIAN_RELEASE = "12"
 
 
 class Component(NamedTuple):
@@ -24,6 +25,9 @@ class Component(NamedTuple):
     version: str   # empty if it is whichever the system has
     licence: str   # empty if unknown; an SPDX expression, except for Debian's packages
     inclusion: Inclusion
+    # Debian's security advisories name source packages. Both are empty unless this is a Debian package with a version.
+    source_name: str = ""
+    source_version: str = ""
 
 
 def component(kind: str, name: str, version: str, licence: str, inclusion: Inclusion) -> Component:
@@ -53,9 +57,9 @@ def debian_components(inclusions: dict[str, Inclusion], machine: staging.Machine
             yield Component(f"pkg:deb/debian/{urllib.parse.quote(name)}", name, "", licence, inclusion)
             continue
         found = component("deb/debian", name, version, licence, inclusion)
-        # Debian's security advisories name source packages.
         upstream = urllib.parse.quote(f"{source}@{source_version}", safe="")
-        yield found._replace(purl=f"{found.purl}?distro=debian-12&upstream={upstream}")
+        yield found._replace(purl=f"{found.purl}?distro=debian-{DEBIAN_RELEASE}&upstream={upstream}",
+                             source_name=source, source_version=source_version)
 
 
 @functools.cache

@@ -11,6 +11,9 @@ import checksums
 import components
 import staging
 
+# Trivy ignores Debian packages unless a component names their distribution.
+DISTRIBUTION = {"type": "operating-system", "bom-ref": "debian", "name": "debian", "version": components.DEBIAN_RELEASE}
+
 
 def describe(component: components.Component) -> dict[str, object]:
     entry: dict[str, object] = {"type": "library", "bom-ref": component.purl, "name": component.name}
@@ -19,7 +22,11 @@ def describe(component: components.Component) -> dict[str, object]:
     if component.licence:
         is_spdx = not component.purl.startswith("pkg:deb/")
         entry["licenses"] = [{"expression": component.licence} if is_spdx else {"license": {"name": component.licence}}]
-    return entry | {"purl": component.purl, "properties": [{"name": "hanse:inclusion", "value": component.inclusion}]}
+    # Trivy reads the source package from its own properties, not from the purl.
+    properties = {"hanse:inclusion": component.inclusion, "aquasecurity:trivy:SrcName": component.source_name,
+                  "aquasecurity:trivy:SrcVersion": component.source_version}
+    return entry | {"purl": component.purl,
+                    "properties": [{"name": name, "value": value} for name, value in properties.items() if value]}
 
 
 def components_of(package: pathlib.Path, machine: staging.Machine) -> list[components.Component]:
@@ -43,7 +50,7 @@ def write(package: pathlib.Path, machine: staging.Machine) -> pathlib.Path:
                           "licenses": [{"expression": "Apache-2.0"}],
                           "hashes": [{"alg": "SHA-256", "content": digest}]},
         },
-        "components": [describe(component) for component in listed],
+        "components": [DISTRIBUTION, *map(describe, listed)],
         "dependencies": [{"ref": package.name, "dependsOn": [component.purl for component in listed]}],
     }
     path = package.with_name(f"{package.name}.cdx.json")
