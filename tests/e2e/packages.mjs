@@ -2,8 +2,9 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
 // Each package of build/packages as people install it, on a bare system that has nothing of this machine's. There it runs
-// `hanse dev` and a chain of four. The installed files then run a project template, on this machine, which has Node.js.
-// Needs root. Without a name every way: checksums, deb, rpm, tar, el8, debian11, wheel, source, container.
+// `hanse dev` and a chain of four, and pays a file. The installed files also run a project template, on this machine, which
+// has Node.js. Needs root. The arguments name the stages; the default is all of them: checksums, deb, rpm, tar, el8,
+// debian11, wheel, source, container. The stage source is `pip install` from a git URL, which builds the last commit.
 import assert from 'node:assert/strict';
 import { execFileSync } from 'node:child_process';
 import {
@@ -79,6 +80,15 @@ function installWithPip(name, requirement) {
 const hasManual = prefix => `test -s ${prefix}/share/doc/hanse/html/index.html`;
 const scriptOf = name => readFileSync(join(root, 'tests/e2e/packages', name), 'utf8');
 
+// Pays a file with the program in the system's PREFIX/bin. The package's Solidity compiler needs Node.js, so it compiles the
+// token on this machine.
+async function payFile(own, prefix) {
+  const { directory, run: runInWorkspace } = openWorkspace(join(own, 'srv/payment'), join(own, prefix));
+  await runInWorkspace(directory, `hanse contract library lib &&
+    hanse contract compile lib/finance/HolderList.sol lib/finance/RegulatedToken.sol --out artifacts`);
+  console.log(inside(own, offline, `PATH=${prefix}/bin:$PATH; cd /srv/payment\n${scriptOf('pay.sh')}`));
+}
+
 // Runs a chain from the tarball as a user without privileges, on a system whose glibc is too old for the binary.
 function runOnOldGlibc(own) {
   cpSync(packageOf('.tar.gz'), join(own, 'srv/hanse.tar.gz'));
@@ -117,7 +127,7 @@ const ways = {
     assert.deepEqual(checked.sort(), names.flatMap(name => [`${name}: OK`, `${name}.cdx.json: OK`]).sort());
 
     const { components } = JSON.parse(readFileSync(packageOf('.tar.gz.cdx.json'), 'utf8'));
-    const bundled = components.filter(one => one.purl.startsWith('pkg:deb/') && one.properties[0].value === 'bundled');
+    const bundled = components.filter(one => one.purl?.startsWith('pkg:deb/') && one.properties[0].value === 'bundled');
     const described = run('dpkg', '--listfiles', ...bundled.map(one => one.name)).split('\n').map(path => basename(path));
     const libraries = run('tar', '-tzf', packageOf('.tar.gz')).split('\n').filter(path => /\/lib\/hanse\/.*\.so/.test(path));
     assert.ok(libraries.length > 0);
@@ -128,6 +138,7 @@ const ways = {
     const own = bareSystem('deb', 'bookworm', packageOf('.deb'));
     install(own, 'systemd-sysv', '/root/*.deb');
     console.log(inside(own, offline, `systemd-analyze verify --man=no hanse@node0.service; ${hasManual('/usr')}; ${mainJob}`));
+    await payFile(own, '/usr');
     await runTemplate(join(own, 'usr'));
     booted(own, `${startNodes}\napt-get install -y --reinstall /root/*.deb\n${stopNodes}
       apt-get purge -y hanse
@@ -140,6 +151,7 @@ const ways = {
     run(join(root, 'tests/e2e/packages/make-rpms'), packageOf('.tar.gz'), join(own, 'root'));
     install(own, 'systemd-sysv', 'rpm', 'procps');
     booted(own, `export HOME=/root\n${scriptOf('rpm.sh')}`);
+    await payFile(own, '/usr');
     await runTemplate(join(own, 'usr'));
   },
 
@@ -148,6 +160,7 @@ const ways = {
     const own = bareSystem('tar', 'trixie');
     run('tar', '-xzf', packageOf('.tar.gz'), '-C', join(own, 'usr/local'), '--strip-components=1');
     console.log(inside(own, offline, `${hasManual('/usr/local')}; ${mainJob}`));
+    await payFile(own, '/usr/local');
     await runTemplate(join(own, 'usr/local'));
     install(own, 'systemd-sysv');
     booted(own, `systemd-sysusers\nsystemctl daemon-reload\n${startNodes}\n${stopNodes}`);
@@ -194,6 +207,7 @@ const ways = {
     install(own, 'python3-venv');
     console.log(inside(own, offline, `python3 -m venv /venv; /venv/bin/pip install --no-index /root/*.whl
       PATH=/venv/bin:$PATH; ${mainJob}`));
+    await payFile(own, '/venv');
     await runTemplate(installWithPip('wheel', packageOf('.whl')));
   },
 
@@ -208,11 +222,15 @@ const ways = {
     const command = said.match(/sudo (apt-get install .* libtbb-dev.*)/)?.[1];
     if (!command) throw new Error(`pip does not name the packages:\n${said}`);
     inside(own, online, `${command} --simulate`);
+    const commit = run('git', '-C', root, 'rev-parse', '--short=12', 'HEAD').trim();
     const environment = installWithPip('source', url);
     const program = join(environment, 'bin/hanse'), version = run(program, '--version');
-    const commit = run('git', '-C', root, 'rev-parse', '--short=12', 'HEAD').trim();
     if (!version.trim().endsWith(`.${commit}`)) throw new Error(`built ${version} from ${commit}`);
     console.log(`pip built ${version}`);
+    // The bare system has neither the checkout nor the libraries of the build.
+    run('cp', '-a', environment, join(own, 'opt/venv'));
+    console.log(inside(own, offline, `PATH=/opt/venv/bin:$PATH; ${mainJob}`));
+    await payFile(own, '/opt/venv');
     await runTemplate(environment);
     // Another folder, the same bytes; a package of sources that were changed cannot be the same.
     run('tar', '-xzf', packageOf('.tar.gz'), '-C', home, '--strip-components=1', '--wildcards', '*/libexec/hanse', '*/lib/hanse/*');
@@ -234,5 +252,5 @@ const ways = {
   },
 };
 
-for (const way of process.argv[2] ? [process.argv[2]] : Object.keys(ways)) await scenario(way, () => ways[way]());
+for (const way of process.argv[2] ? process.argv.slice(2) : Object.keys(ways)) await scenario(way, () => ways[way]());
 rmSync(home, { recursive: true, force: true });
