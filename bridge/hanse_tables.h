@@ -31,6 +31,8 @@ int tables_decoder_create(tables_text label, HanseDecoder** decoder);
 /* After TABLES_INVALID, `output` has the text before the invalid sequence. */
 int tables_decoder_decode(HanseDecoder* decoder, tables_text input, bool is_last, tables_text* output);
 void tables_decoder_free(HanseDecoder* decoder);
+/* Guesses whether text in a code page, which may be cut off, uses an East Asian one. */
+bool tables_is_east_asian(tables_text sample);
 
 typedef struct {
   size_t start, size; /* in the row's text */
@@ -86,13 +88,20 @@ HanseXml* tables_xml_create(void);
 int tables_xml_scan(HanseXml* xml, tables_text input, tables_tags* tags);
 void tables_xml_free(HanseXml* xml);
 
-/* Writes a ZIP archive. Each entry must stay below 4 GiB. */
-typedef struct HanseZip HanseZip;
-int tables_zip_create(tables_text path, HanseZip** zip);
-int tables_zip_start_entry(HanseZip* zip, tables_text name);
-int tables_zip_write(HanseZip* zip, tables_text data);
-int tables_zip_finish(HanseZip* zip);
-void tables_zip_free(HanseZip* zip);
+enum { TABLES_TEXT, TABLES_NUMBER, TABLES_TIME };
+typedef struct {
+  tables_text text;
+  uint8_t kind; /* A number is a plain decimal. A time that is not in ISO 8601's form is stored as text. */
+} tables_value;
+
+/* Writes a workbook. Rows go to the latest sheet, in ascending order; row 0 is the header. */
+typedef struct HanseXlsx HanseXlsx;
+int tables_xlsx_create(tables_text path, HanseXlsx** xlsx);
+int tables_xlsx_add_sheet(HanseXlsx* xlsx, tables_text name, const tables_text* headers, const uint8_t* widths,
+                          uint16_t count);
+int tables_xlsx_write_row(HanseXlsx* xlsx, uint32_t row, const tables_value* values, uint16_t count);
+int tables_xlsx_finish(HanseXlsx* xlsx);
+void tables_xlsx_free(HanseXlsx* xlsx);
 
 typedef struct {
   tables_text name;

@@ -23,6 +23,10 @@ pkg_check_modules(jemalloc REQUIRED IMPORTED_TARGET jemalloc)        # libjemall
 pkg_check_modules(xxhash REQUIRED IMPORTED_TARGET libxxhash)         # libxxhash-dev
 find_library(GMP_LIBRARY gmp REQUIRED)                               # libgmp-dev; shared, as the LGPL suggests
 
+find_library(BOOST_URL_ARCHIVE libboost_url.a REQUIRED)              # libboost-url1.81-dev
+add_library(urls INTERFACE)
+target_link_libraries(urls INTERFACE ${BOOST_URL_ARCHIVE})
+
 # Its archive: only ristretto255 is taken from it.
 find_library(SODIUM_ARCHIVE libsodium.a REQUIRED)                    # libsodium-dev
 add_library(privacy_libraries INTERFACE)
@@ -93,7 +97,7 @@ find_library(LIBARCHIVE_ARCHIVE libarchive.a REQUIRED)                # libarchi
 add_library(tar_reader INTERFACE)
 target_link_libraries(tar_reader INTERFACE ${LIBARCHIVE_ARCHIVE})
 
-# Abseil's copy of cctz, linked statically. docs/internals/decisions/report-libraries.md compares it with Debian's cctz.
+# Abseil's copy of cctz, linked statically. docs/internals/decisions/libraries.md compares it with Debian's cctz.
 find_library(ABSL_TIME_ARCHIVE libabsl_time.a REQUIRED)               # libabsl-dev
 find_library(ABSL_TIME_ZONE_ARCHIVE libabsl_time_zone.a REQUIRED)
 find_library(ABSL_INT128_ARCHIVE libabsl_int128.a REQUIRED)
@@ -108,8 +112,8 @@ add_custom_command(OUTPUT icu_data.cpp DEPENDS tools/icu_data ${ICU_DATA_ARCHIVE
                    COMMAND ${CMAKE_SOURCE_DIR}/tools/icu_data ${CMAKE_AR} ${CMAKE_OBJCOPY} ${ICU_DATA_ARCHIVE}
                            ${CMAKE_BINARY_DIR}/icu_data.cpp)
 add_library(icu_root_collation STATIC ${CMAKE_BINARY_DIR}/icu_data.cpp)
-add_library(text_collation INTERFACE)
-target_link_libraries(text_collation INTERFACE ${ICU_I18N_ARCHIVE} ${ICU_COMMON_ARCHIVE} icu_root_collation ${CMAKE_DL_LIBS})
+add_library(unicode INTERFACE)
+target_link_libraries(unicode INTERFACE ${ICU_I18N_ARCHIVE} ${ICU_COMMON_ARCHIVE} icu_root_collation ${CMAKE_DL_LIBS})
 
 # All sources are compiled with the same paths and definitions, so that they can share precompiled headers.
 include_directories(${CMAKE_SOURCE_DIR}/src ${CMAKE_SOURCE_DIR} ${CMAKE_SOURCE_DIR}/bridge)

@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: Apache-2.0
 # Copyright the Hanse authors
 # Link-time and profile-guided optimisation of the C++ code, with GCC. Both are off unless requested; see
-# docs/internals/contributing.md.
+# docs/internals/building.md.
 option(HANSE_LTO "use link-time optimisation" OFF)
 set(HANSE_PGO "" CACHE STRING "profile-guided optimisation: generate, use or empty")
 

@@ -211,9 +211,5 @@ pub struct Outcome {
 /// # Safety
 /// `count` elements stand at `at` and are not changed while the slice is used.
 pub unsafe fn slice<'a, T>(at: *const T, count: usize) -> &'a [T] {
-    if count == 0 {
-        &[]
-    } else {
-        core::slice::from_raw_parts(at, count)
-    }
+    if count == 0 { &[] } else { core::slice::from_raw_parts(at, count) }
 }

@@ -10,15 +10,15 @@ use crate::trace;
 use crate::wasm;
 use core::ptr::null;
 use revm::context::{ContextTr, JournalTr, LocalContextTr, Transaction};
+use revm::context_interface::CreateScheme;
 use revm::context_interface::journaled_state::account::JournaledAccountTr;
 use revm::context_interface::result::{EVMError, HaltReason};
-use revm::context_interface::CreateScheme;
-use revm::handler::{execution, EvmTr, FrameResult, Handler, ItemOrResult};
+use revm::handler::{EvmTr, FrameResult, Handler, ItemOrResult, execution};
 use revm::interpreter::{
-    interpreter::EthInterpreter, interpreter_action::FrameInit, CallInput, CallInputs, CallOutcome, CallScheme,
-    CallValue, CreateInputs, CreateOutcome, FrameInput, Gas, InstructionResult, InterpreterResult, SharedMemory,
+    CallInput, CallInputs, CallOutcome, CallScheme, CallValue, CreateInputs, CreateOutcome, FrameInput, Gas,
+    InstructionResult, InterpreterResult, SharedMemory, interpreter::EthInterpreter, interpreter_action::FrameInit,
 };
-use revm::primitives::{hardfork::SpecId, Address, Bytes, B256, U256};
+use revm::primitives::{Address, B256, Bytes, U256, hardfork::SpecId};
 
 struct Steps;
 impl Handler for Steps {

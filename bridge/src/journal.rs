@@ -5,20 +5,20 @@
 //! into the scratch. What the trait asks for beyond the rules of Prague and later (touching, EIP-161 clearing of accounts
 //! that were empty before) is not needed: the state holds no empty account.
 use crate::abi::*;
-use core::mem::{take, MaybeUninit};
+use core::mem::{MaybeUninit, take};
 use core::ptr::null;
 use revm::context::{BlockEnv, CfgEnv, Context, TxEnv};
 use revm::context_interface::{
+    ErasedError, JournalTr,
     context::{SStoreResult, SelfDestructResult, StateLoad},
     journaled_state::{
-        account::JournaledAccountTr, AccountInfoLoad, AccountLoad, JournalCheckpoint, JournalLoadErasedError,
-        JournalLoadError, TransferError,
+        AccountInfoLoad, AccountLoad, JournalCheckpoint, JournalLoadErasedError, JournalLoadError, TransferError,
+        account::JournaledAccountTr,
     },
-    ErasedError, JournalTr,
 };
 use revm::database_interface::{DBErrorMarker, Database};
 use revm::primitives::{
-    hardfork::SpecId, Address, AddressMap, AddressSet, HashSet, Log, StorageKey, StorageValue, B256, U256,
+    Address, AddressMap, AddressSet, B256, HashSet, Log, StorageKey, StorageValue, U256, hardfork::SpecId,
 };
 use revm::state::{Account, AccountInfo, AccountStatus, Bytecode, EvmStorageSlot, TransactionId};
 

@@ -61,7 +61,11 @@ pub unsafe extern "C" fn bridge_secp256k1_is_key(key: *const u8) -> i32 {
 
 #[unsafe(no_mangle)]
 pub unsafe extern "C" fn bridge_secp256k1_sign(
-    secret: *const u8, digest: *const u8, entropy: *const u8, signature: *mut u8, recovery_id: &mut i32,
+    secret: *const u8,
+    digest: *const u8,
+    entropy: *const u8,
+    signature: *mut u8,
+    recovery_id: &mut i32,
 ) -> i32 {
     let mut made = RecoverableSignature::new();
     if secp256k1_ecdsa_sign_recoverable(signing(), &mut made, digest, secret, None, entropy.cast()) != 1 {
@@ -72,7 +76,10 @@ pub unsafe extern "C" fn bridge_secp256k1_sign(
 
 #[unsafe(no_mangle)]
 pub unsafe extern "C" fn bridge_secp256k1_recover(
-    digest: *const u8, signature: *const u8, recovery_id: i32, key: *mut u8,
+    digest: *const u8,
+    signature: *const u8,
+    recovery_id: i32,
+    key: *mut u8,
 ) -> i32 {
     let (mut parsed, mut point) = (RecoverableSignature::new(), PublicKey::new());
     if secp256k1_ecdsa_recoverable_signature_parse_compact(public(), &mut parsed, signature, recovery_id) != 1

@@ -2,9 +2,9 @@
 // Copyright the Hanse authors
 //! SM2 keys and signatures by the `sm2` crate, in a quarter of the time that OpenSSL takes for them; the nonce is RFC 6979's with
 //! HMAC-SM3. Checking signatures is not here: the crate is no faster at that.
-use sm2::dsa::{signature::hazmat::PrehashSigner, SigningKey};
-use sm2::elliptic_curve::sec1::ToSec1Point;
 use sm2::Scalar;
+use sm2::dsa::{SigningKey, signature::hazmat::PrehashSigner};
+use sm2::elliptic_curve::sec1::ToSec1Point;
 use std::cell::RefCell;
 
 thread_local! {

@@ -3,14 +3,14 @@
 //! A traced run: the same frames, told to the host as they are entered and left, and each instruction before and after it.
 //! A run that is not traced passes none of this but one test a frame.
 use crate::abi::*;
-use crate::machine::{call_of, Fault, Pause, Vm};
+use crate::machine::{Fault, Pause, Vm, call_of};
 use crate::trace_step::{tell_instruction, tell_ran};
 use core::ptr::null;
 use revm::context::{ContextTr, JournalTr};
-use revm::context_interface::result::EVMError;
 use revm::context_interface::CreateScheme;
+use revm::context_interface::result::EVMError;
 use revm::handler::{EvmTr, FrameResult};
-use revm::interpreter::{interpreter_action::FrameInit, interpreter_types::Jumps, CallScheme, FrameInput};
+use revm::interpreter::{CallScheme, FrameInput, interpreter_action::FrameInit, interpreter_types::Jumps};
 use revm::primitives::Address;
 
 /// Bits of `Config::trace`.

@@ -15,12 +15,12 @@ use revm::context::{BlockEnv, CfgEnv, Context, ContextSetters, ContextTr, Evm, J
 use revm::context_interface::block::BlobExcessGasAndPrice;
 use revm::context_interface::either::Either;
 use revm::context_interface::result::EVMError;
-use revm::handler::{instructions::EthInstructions, EthPrecompiles, PrecompileProvider};
-use revm::primitives::{hardfork::SpecId, Address, Bytes, TxKind, U256};
+use revm::handler::{EthPrecompiles, PrecompileProvider, instructions::EthInstructions};
+use revm::primitives::{Address, Bytes, TxKind, U256, hardfork::SpecId};
 use revm::state::Bytecode;
 use std::cell::Cell;
 use std::ffi::c_void;
-use std::panic::{catch_unwind, AssertUnwindSafe};
+use std::panic::{AssertUnwindSafe, catch_unwind};
 
 const FAULTED: i32 = 0;
 const FINISHED: i32 = 1;

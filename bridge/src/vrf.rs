@@ -3,7 +3,7 @@
 //! The verifiable random function of FISCO BCOS's clients (WeDPR): on Ristretto, a Chaum-Pedersen proof that one secret made the
 //! public key and `gamma`, with SHA3-512 for what is hashed to points and scalars. A proof is gamma, c, s.
 use curve25519_dalek::constants::RISTRETTO_BASEPOINT_TABLE as BASE;
-use curve25519_dalek::{ristretto::CompressedRistretto, RistrettoPoint, Scalar};
+use curve25519_dalek::{RistrettoPoint, Scalar, ristretto::CompressedRistretto};
 use sha3::{Digest, Keccak256, Sha3_512};
 
 fn wide_hash(parts: &[&[u8]]) -> [u8; 64] {
@@ -35,7 +35,13 @@ fn random_value(key: &[u8; 32], input: &[u8], proof: &[u8; 96]) -> Option<[u8; 3
 /// # Safety
 /// Each pointer names as many bytes as `hanse_bridge.h` says.
 #[unsafe(no_mangle)]
-pub unsafe extern "C" fn bridge_vrf_verify(key: *const u8, input: *const u8, size: usize, proof: *const u8, value: *mut u8) -> i32 {
+pub unsafe extern "C" fn bridge_vrf_verify(
+    key: *const u8,
+    input: *const u8,
+    size: usize,
+    proof: *const u8,
+    value: *mut u8,
+) -> i32 {
     let input = if size == 0 { &[][..] } else { std::slice::from_raw_parts(input, size) };
     match random_value(&*key.cast(), input, &*proof.cast()) {
         Some(random) => value.copy_from_nonoverlapping(random.as_ptr(), 32),

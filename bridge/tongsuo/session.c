@@ -219,8 +219,7 @@ uint16_t hanse_sm_suite(const struct hanse_sm_session* session) {
   return suite ? SSL_CIPHER_get_protocol_id(suite) : 0;
 }
 
-// TLCP has no exporter. The two Finished messages stand for the whole handshake (docs/internals/wire.md, sessions between
-// nodes).
+// TLCP has no exporter. The two Finished messages stand for the whole handshake (docs/internals/wire/peers.md §6).
 static int export_tlcp_key(SSL* ssl, struct hanse_sm_bytes label, uint8_t* key) {
   enum { kFinishedBytes = 12, kLabelBytesMax = 100 };
   uint8_t secret[SSL_MAX_MASTER_KEY_LENGTH], text[2 * kFinishedBytes + kLabelBytesMax];

@@ -3,8 +3,8 @@
 // Planted bugs: ways to get the cores wrong on purpose, so that the simulator can prove that its checkers find them.
 // They exist only in the simulator's own build of the cores (-DHANSE_PLANTS); everywhere else PLANTED(x) is the
 // constant false, the table below is not compiled, and the branch behind it is gone. One is selected for the whole
-// process, before any core runs. docs/internals/testing.md says which published incident each stands for. In a core: if
-// (PLANTED(small_quorum)) … — always beside the right way, never instead of it.
+// process, before any core runs. docs/internals/testing/untrusted-input.md says which published incident each stands
+// for. In a core: if (PLANTED(small_quorum)) … — always beside the right way, never instead of it.
 #pragma once
 
 #ifndef HANSE_PLANTS

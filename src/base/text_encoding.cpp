@@ -2,44 +2,25 @@
 // Copyright the Hanse authors
 #include "base/text_encoding.hpp"
 
+#include <unicode/errorcode.h>
+#include <unicode/ucnv.h>
+#include <unicode/ucsdet.h>
+#include <unicode/unistr.h>
+
 #include <algorithm>
-#include <boost/locale/encoding_utf.hpp>
-#include <optional>
+#include <span>
 
 namespace hanse {
 namespace {
 
-enum class ByteOrder : std::uint8_t { little, big };
-
-// Our files start with an ASCII character, so a zero among the first two bytes indicates UTF-16.
-std::optional<ByteOrder> utf16_order(std::string_view saved) {
-  if (saved.size() < 2) return std::nullopt;
-  if (saved.starts_with("\xff\xfe") || (saved[0] != 0 && saved[1] == 0)) return ByteOrder::little;
-  if (saved.starts_with("\xfe\xff") || (saved[0] == 0 && saved[1] != 0)) return ByteOrder::big;
-  return std::nullopt;
-}
-
-std::u16string units_of(std::string_view saved, ByteOrder order) {
-  std::u16string units(saved.size() / 2, u'\0');
-  for (std::size_t i = 0; i < units.size(); ++i) {
-    const auto first = static_cast<std::uint8_t>(saved[2 * i]), second = static_cast<std::uint8_t>(saved[2 * i + 1]);
-    units[i] = static_cast<char16_t>(order == ByteOrder::little ? second << 8 | first : first << 8 | second);
-  }
-  if (units.starts_with(u'\xfeff')) units.erase(0, 1);
-  return units;
-}
-
-Result<std::string> from_utf16(std::string_view saved, ByteOrder order, std::string_view name) {
-  const std::u16string units = units_of(saved, order);
-  auto broken = fail(Code::bad_encoding, "{} is not valid UTF-8 or UTF-16: save it as UTF-8", name);
-  try {
-    if (saved.size() % 2 == 0 && units.find(u'\0') == units.npos)
-      return boost::locale::conv::utf_to_utf<char>(units.data(), units.data() + units.size(),
-                                                   boost::locale::conv::stop);
-  } catch (const boost::locale::conv::conversion_error&) {
-    return broken;
-  }
-  return broken;
+Result<std::string> convert_to_utf8(std::string_view saved, const std::string& encoding, std::string_view name) {
+  icu::ErrorCode status;
+  const icu::LocalUConverterPointer converter(ucnv_open(encoding.c_str(), status));
+  ucnv_setToUCallBack(converter.getAlias(), UCNV_TO_U_CALLBACK_STOP, nullptr, nullptr, nullptr, status);
+  const icu::UnicodeString units(saved.data(), static_cast<std::int32_t>(saved.size()), converter.getAlias(), status);
+  std::string text;
+  if (status.isSuccess() != 0 && saved.size() <= INT32_MAX / 2) return std::move(units.toUTF8String(text));
+  return fail(Code::bad_encoding, "{} is not valid UTF-8 or UTF-16: save it as UTF-8", name);
 }
 
 // Converts \r\n to \n. A lone \r ends a line only if the text contains no \n.
@@ -58,12 +39,28 @@ void unify_line_ends(std::string& text) {
 
 }  // namespace
 
+std::string detect_unicode(std::string_view sample) {
+  constexpr int kConfidenceMin = 20;  // ICU gives up to 15 without any evidence.
+  icu::ErrorCode status;
+  const icu::LocalUCharsetDetectorPointer detector(ucsdet_open(status));
+  ucsdet_setText(detector.getAlias(), sample.data(), static_cast<std::int32_t>(sample.size()), status);
+  std::int32_t count = 0;
+  const UCharsetMatch** matches = ucsdet_detectAll(detector.getAlias(), &count, status);
+  for (const UCharsetMatch* match : std::span(matches, count)) {
+    const std::string_view name = ucsdet_getName(match, status);
+    if (name.starts_with("UTF-") && ucsdet_getConfidence(match, status) >= kConfidenceMin) return std::string(name);
+  }
+  return {};
+}
+
 Result<std::string> decode_text(std::string_view saved, std::string_view name) {
-  constexpr std::string_view kUtf8Mark = "\xef\xbb\xbf";
-  const auto order = utf16_order(saved);
-  Result<std::string> text = order ? from_utf16(saved, *order, name)
-                                   : std::string(saved.substr(saved.starts_with(kUtf8Mark) ? kUtf8Mark.size() : 0));
-  if (text) unify_line_ends(*text);
+  constexpr std::size_t kSampleSize = 64;
+  constexpr std::string_view kMark = "\uFEFF";
+  const std::string encoding = detect_unicode(saved.substr(0, kSampleSize));
+  std::string text =
+      encoding.empty() || encoding == "UTF-8" ? std::string(saved) : TRY(convert_to_utf8(saved, encoding, name));
+  if (text.starts_with(kMark)) text.erase(0, kMark.size());
+  unify_line_ends(text);
   return text;
 }
 

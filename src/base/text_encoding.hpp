@@ -13,9 +13,13 @@
 
 namespace hanse {
 
-// Returns the text with \n line endings and no byte-order mark. Accepts UTF-8, and UTF-16 that starts with a mark or an
-// ASCII character. Invalid UTF-8 is kept, because a comment may use a code page. `name` appears in error messages.
-// Errors: bad_encoding (truncated or invalid UTF-16, or UTF-32).
+// Returns the name of the Unicode encoding that ICU recognises, such as "UTF-16LE". It is empty for ASCII and code
+// pages.
+std::string detect_unicode(std::string_view sample);
+
+// Returns the text with \n line endings and no byte-order mark. Accepts UTF-8 and UTF-16. Invalid UTF-8 is kept,
+// because a comment may use a code page. `name` appears in error messages. Errors: bad_encoding (truncated or invalid
+// UTF-16).
 Result<std::string> decode_text(std::string_view saved, std::string_view name);
 
 std::string_view trimmed(std::string_view text);  // Strips leading and trailing spaces, tabs and line breaks.

@@ -34,8 +34,8 @@ TEST(TextEncoding, LeavesWhatIsNoEncodingAlone) {
 
 TEST(TextEncoding, RefusesBrokenUtf16ByTheNameOfTheFile) {
   const std::string good = as_utf16("ab", true, true);
-  const std::string utf32{"\xff\xfe\0\0a\0\0\0", 8};
-  for (const std::string& broken : {good + "x", good + "\x01\xd8", utf32}) {
+  EXPECT_EQ(decode_text(std::string("\xff\xfe\0\0a\0\0\0", 8), "UTF-32").value(), "a");
+  for (const std::string& broken : {good + "x", good + "\x01\xd8"}) {
     const auto decoded = decode_text(broken, "node.ini");
     ASSERT_FALSE(decoded);
     EXPECT_EQ(decoded.error().text, "node.ini is not valid UTF-8 or UTF-16: save it as UTF-8");

@@ -3,8 +3,6 @@
 #include "os/sandbox.hpp"
 
 #include <linux/capability.h>
-#include <linux/filter.h>
-#include <linux/seccomp.h>
 #include <poll.h>
 #include <sys/eventfd.h>
 #include <sys/prctl.h>
@@ -17,6 +15,7 @@
 #include <fstream>
 #include <future>
 
+#include "os/call_filter.hpp"
 #include "os/files.hpp"
 #include "os/group_usage.hpp"
 #include "os/memory_file.hpp"
@@ -43,14 +42,9 @@ bool restrict_files(std::vector<std::string> paths) {
 
 // A deny list limits what a program's own features can reach. It would not contain arbitrary machine code.
 bool deny_system_calls() {
-  std::vector<sock_filter> program = {BPF_STMT(BPF_LD | BPF_W | BPF_ABS, offsetof(seccomp_data, nr))};
-  for (const int call : {SYS_socket, SYS_io_uring_setup, SYS_ptrace, SYS_kill, SYS_truncate}) {
-    program.push_back(BPF_JUMP(BPF_JMP | BPF_JEQ | BPF_K, static_cast<std::uint32_t>(call), 0, 1));
-    program.push_back(BPF_STMT(BPF_RET | BPF_K, SECCOMP_RET_ERRNO | EPERM));
-  }
-  program.push_back(BPF_STMT(BPF_RET | BPF_K, SECCOMP_RET_ALLOW));
-  const sock_fprog filter{static_cast<unsigned short>(program.size()), program.data()};
-  return ::prctl(PR_SET_SECCOMP, SECCOMP_MODE_FILTER, &filter) == 0;
+  CallFilter filter(SECCOMP_RET_ALLOW);
+  filter.add({SYS_socket, SYS_io_uring_setup, SYS_ptrace, SYS_kill, SYS_truncate}, CallFilter::kDeny);
+  return filter.install() == 0;
 }
 
 // These restrictions apply permanently to the calling thread and its children, so the thread must end afterwards.

@@ -3,10 +3,7 @@
 #include "os/sandbox_calls.hpp"
 
 #include <fmt/format.h>
-#include <linux/audit.h>
-#include <linux/filter.h>
 #include <linux/netlink.h>
-#include <linux/seccomp.h>
 #include <linux/sockios.h>
 #include <netinet/in.h>
 #include <sched.h>
@@ -24,25 +21,14 @@
 #include <cstring>
 #include <optional>
 
+#include "os/call_filter.hpp"
 #include "os/landlock.hpp"
 
 namespace hanse {
 namespace {
 
-#ifdef __x86_64__
-constexpr std::uint32_t kArchitecture = AUDIT_ARCH_X86_64;
-#else
-constexpr std::uint32_t kArchitecture = AUDIT_ARCH_AARCH64;
-#endif
-// Later calls, such as fchmodat2 and setxattrat, appear not to exist. This also excludes the x32 interface.
-constexpr std::uint32_t kLastKnownCall = 450;
-constexpr std::uint32_t kDeny = SECCOMP_RET_ERRNO | EPERM, kAbsent = SECCOMP_RET_ERRNO | ENOSYS;
+constexpr std::uint32_t kDeny = CallFilter::kDeny, kAbsent = CallFilter::kAbsent;
 constexpr std::uint32_t kSocketTypeMask = 0xf;
-
-// True if the low 32 bits of an argument, masked, equal the value.
-struct ArgumentTest {
-  std::uint32_t index = 0, value = 0, mask = UINT32_MAX;
-};
 
 // A call that changes or tests a file's metadata, with the indexes of its arguments. -1 means that it has no such
 // argument.
@@ -63,51 +49,6 @@ constexpr MetadataCall kMetadataCalls[] = {
     {SYS_access, MetadataCall::Change::none, -1, 0},       {SYS_chmod, MetadataCall::Change::mode, -1, 0},
     {SYS_chown, MetadataCall::Change::owner, -1, 0},       {SYS_lchown, MetadataCall::Change::link_owner, -1, 0},
 #endif
-};
-
-// The first rule that matches a call decides. A call that matches none is allowed.
-class CallFilter {
- public:
-  void add(std::initializer_list<int> calls, std::uint32_t action, std::initializer_list<ArgumentTest> tests = {}) {
-    for (const int call : calls) {
-      auto skipped = static_cast<std::uint8_t>(3 * tests.size() + 1);
-      load(offsetof(seccomp_data, nr));
-      code_.push_back(BPF_JUMP(BPF_JMP | BPF_JEQ | BPF_K, static_cast<std::uint32_t>(call), 0, skipped));
-      for (const ArgumentTest& test : tests) {
-        skipped -= 3;
-        load(offsetof(seccomp_data, args) + sizeof(std::uint64_t) * test.index);
-        code_.push_back(BPF_STMT(BPF_ALU | BPF_AND | BPF_K, test.mask));
-        code_.push_back(BPF_JUMP(BPF_JMP | BPF_JEQ | BPF_K, test.value, 0, skipped));
-      }
-      code_.push_back(BPF_STMT(BPF_RET | BPF_K, action));
-    }
-  }
-
-  FileDescriptor install() {
-    code_.push_back(BPF_STMT(BPF_RET | BPF_K, SECCOMP_RET_ALLOW));
-    const sock_fprog program{static_cast<unsigned short>(code_.size()), code_.data()};
-    const auto install_with = [&](unsigned long flags) {
-      return FileDescriptor(static_cast<int>(
-          ::syscall(SYS_seccomp, SECCOMP_SET_MODE_FILTER, SECCOMP_FILTER_FLAG_NEW_LISTENER | flags, &program)));
-    };
-    // Once the supervisor has received a call, a signal must not interrupt or repeat it. A kernel with a backport of
-    // Landlock may lack this flag.
-    FileDescriptor listener = install_with(SECCOMP_FILTER_FLAG_WAIT_KILLABLE_RECV);
-    if (listener || errno != EINVAL) return listener;
-    return install_with(0);
-  }
-
- private:
-  void load(std::size_t offset) {
-    code_.push_back(BPF_STMT(BPF_LD | BPF_W | BPF_ABS, static_cast<std::uint32_t>(offset)));
-  }
-
-  std::vector<sock_filter> code_ = {BPF_STMT(BPF_LD | BPF_W | BPF_ABS, offsetof(seccomp_data, arch)),
-                                    BPF_JUMP(BPF_JMP | BPF_JEQ | BPF_K, kArchitecture, 1, 0),
-                                    BPF_STMT(BPF_RET | BPF_K, kAbsent),
-                                    BPF_STMT(BPF_LD | BPF_W | BPF_ABS, offsetof(seccomp_data, nr)),
-                                    BPF_JUMP(BPF_JMP | BPF_JGT | BPF_K, kLastKnownCall, 0, 1),
-                                    BPF_STMT(BPF_RET | BPF_K, kAbsent)};
 };
 
 // fork() is not passed to the supervisor: a signal would interrupt it with EINTR, which shells do not expect.
@@ -294,12 +235,16 @@ std::optional<int> handle_call(const seccomp_notif& request, const SandboxExtent
 }  // namespace
 
 FileDescriptor filter_system_calls() {
-  CallFilter filter;
+  CallFilter filter(SECCOMP_RET_ALLOW);
   add_process_rules(filter);
   add_memory_rules(filter);
   add_file_rules(filter);
   add_socket_rules(filter);
-  return filter.install();
+  // Once the supervisor has received a call, a signal must not interrupt or repeat it. A kernel with a backport of
+  // Landlock may lack this flag.
+  FileDescriptor listener(filter.install(SECCOMP_FILTER_FLAG_NEW_LISTENER | SECCOMP_FILTER_FLAG_WAIT_KILLABLE_RECV));
+  if (listener || errno != EINVAL) return listener;
+  return FileDescriptor(filter.install(SECCOMP_FILTER_FLAG_NEW_LISTENER));
 }
 
 void respond_to_system_call(int listener, const SandboxExtent& extent, SandboxState& state) {

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
 // Receipts, headers and blocks: what execution produces and the ledger keeps. Hash and root rules:
-// docs/internals/wire.md §3.1 (those that FISCO BCOS clients recompute).
+// docs/internals/wire/hashes.md §3.1 (those that FISCO BCOS clients recompute).
 #pragma once
 
 #include <optional>

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
 // The committee that governs a group: weighted accounts that vote on proposals. The genesis names the first committee,
-// and its own decisions change it. It is stored in the state (docs/internals/storage.md).
+// and its own decisions change it. It is stored in the state (docs/internals/storage/keys.md).
 //
 // Committee::rules versions its behaviour. Under rules 0 the contracts behave exactly as in the first version with
 // committees, including gas and messages, because nodes of that version may share the group. Later features need rules

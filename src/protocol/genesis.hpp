@@ -32,7 +32,7 @@ struct Genesis {
 
   BlockNumber number() const { return imported ? imported->last_block + 1 : 0; }  // of the genesis block
 
-  // docs/internals/wire.md §4. Errors name file, line and key.
+  // docs/internals/wire/genesis.md. Errors name file, line and key.
   static Result<Genesis> parse(std::string_view saved, const std::string& name = "genesis");
   static Result<Genesis> load(const std::string& path);
   std::string to_text() const;                           // canonical; parse(to_text()) is the same genesis

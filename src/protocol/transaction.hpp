@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
 // Transactions. Two families share one executable value: web3 (RLP and EIP-2718 envelopes: legacy, 2930, 1559, 7702)
-// and native (the tars Transaction of FISCO BCOS, versions 0, 1 and 2; docs/internals/wire.md §2).
+// and native (the tars Transaction of FISCO BCOS, versions 0, 1 and 2; docs/internals/wire/transactions.md).
 #pragma once
 
 #include <optional>
@@ -76,7 +76,7 @@ struct Transaction {
   }
 };
 
-// What arrives and what is stored: docs/internals/wire.md §2.
+// What arrives and what is stored: docs/internals/wire/transactions.md.
 struct EncodedTransaction {
   TransactionKind kind = TransactionKind::web3;
   Bytes bytes;

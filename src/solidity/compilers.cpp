@@ -20,9 +20,17 @@ namespace {
 
 namespace fs = std::filesystem;
 
-// Without an import callback, soljson reads no files. Releases before 0.5 export compileStandard.
+// Without an import callback, soljson reads no files. Releases before 0.5 export compileStandard. require() would
+// fail on any package.json above the compiler, which the sandbox hides.
 constexpr char kRunSoljson[] = R"(
-const fs = require('fs'), solc = require(process.argv[1]);
+const fs = require('fs'), path = require('path');
+function load(file) {
+  const module = {exports: {}}, directory = path.dirname(file);
+  require('vm').compileFunction(fs.readFileSync(file, 'utf8'), ['module', 'exports', 'require', '__dirname'])(
+      module, module.exports, name => name.startsWith('./') ? load(path.join(directory, name)) : require(name), directory);
+  return module.exports;
+}
+const solc = load(process.argv[1]);
 const name = solc._solidity_compile ? 'solidity_compile' : 'compileStandard';
 const input = Buffer.concat([fs.readFileSync(0), Buffer.alloc(1)]);
 const text = (solc._solidity_alloc ?? solc._malloc)(input.length);

@@ -21,7 +21,10 @@ pub type Result<T> = std::result::Result<T, Error>;
 impl<E: std::error::Error + 'static> From<E> for Error {
     fn from(error: E) -> Self {
         let system_error = std::iter::successors(Some(&error as &dyn std::error::Error), |cause| (*cause).source())
-            .filter_map(|cause| cause.downcast_ref::<std::io::Error>())
+            .filter_map(|cause| match cause.downcast_ref() {
+                Some(rust_xlsxwriter::XlsxError::IoError(inner)) => Some(inner), // It is not listed as a source.
+                _ => cause.downcast_ref::<std::io::Error>(),
+            })
             .find(|cause| cause.raw_os_error().is_some());
         match system_error {
             Some(cause) => Error(Status::Io, cause.to_string()),

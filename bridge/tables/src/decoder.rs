@@ -2,6 +2,7 @@
 // Copyright the Hanse authors
 //! Converts text to UTF-8 in chunks, which may end inside a character.
 use crate::abi::{Status, Text, fail, free, guard};
+use chardetng::{EncodingDetector, Iso2022JpDetection, Utf8Detection};
 use encoding_rs::{DecoderResult, Encoding};
 use std::ffi::c_int;
 
@@ -44,4 +45,11 @@ unsafe extern "C" fn tables_decoder_decode(
 #[unsafe(no_mangle)]
 extern "C" fn tables_decoder_free(decoder: Option<Box<Decoder>>) {
     free(decoder);
+}
+
+#[unsafe(no_mangle)]
+unsafe extern "C" fn tables_is_east_asian(sample: Text) -> bool {
+    let mut detector = EncodingDetector::new(Iso2022JpDetection::Deny);
+    detector.feed(sample.bytes(), false);
+    !detector.guess(None, Utf8Detection::Deny).is_single_byte()
 }

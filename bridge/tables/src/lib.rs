@@ -17,6 +17,6 @@ mod workbook_limits;
 mod workbook_row;
 mod xls_details;
 mod xlsx_formulas;
+mod xlsx_writer;
 mod xml_scanner;
 mod zip_reader;
-mod zip_writer;

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// Signs and verifies the access lists of private topics (docs/internals/wire.md §7). The owner lists the keys that may
-// publish and subscribe. Its address is part of the topic name, so every node knows whose signature to require and a
-// topic cannot be hijacked. A signature's length identifies its suite.
+// Signs and verifies the access lists of private topics (docs/internals/wire/peers.md §7). The owner lists the keys
+// that may publish and subscribe. Its address is part of the topic name, so every node knows whose signature to require
+// and a topic cannot be hijacked. A signature's length identifies its suite.
 #pragma once
 
 #include <optional>

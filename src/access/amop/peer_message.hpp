@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// What the AMOP of one process says to that of another (docs/internals/wire.md): a tars variant, so
+// What the AMOP of one process says to that of another (docs/internals/wire/peers.md): a tars variant, so
 // that the order of the alternatives is part of the format. A process is known by the SHA-256 of its certificate.
 #pragma once
 

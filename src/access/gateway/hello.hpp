@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// What a process says of itself when a TLS session stands (docs/internals/wire.md): its chain and, for
+// What a process says of itself when a TLS session stands (docs/internals/wire/peers.md): its chain and, for
 // each of its groups, a node id with a proof that it holds the node key. A proof is a signature over this very session
 // (the key that both sides export from TLS), who speaks (role) and both certificates: it is worth nothing elsewhere.
 #pragma once

@@ -8,7 +8,7 @@
 namespace hanse::gateway {
 namespace {
 
-// The first byte of a frame's head (docs/internals/wire.md).
+// The first byte of a frame's head (docs/internals/wire/peers.md).
 enum Kind : std::uint8_t { kHello = 1, kWelcome = 2, kMessage = 3, kBye = 4 };
 
 // In the place of a group's id, which has no slash.

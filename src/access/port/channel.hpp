@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// Calls and notices between two processes, in both directions, as frames of bytes (docs/internals/wire.md §9). A
+// Calls and notices between two processes, in both directions, as frames of bytes (docs/internals/wire/site.md). A
 // channel has no socket and no clock: its owner hands it frames and the time, so the simulator runs it as a process
 // does.
 //

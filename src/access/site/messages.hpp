@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// The messages between a site's processes, other than the node and health interfaces (docs/internals/wire.md §9). A
+// The messages between a site's processes, other than the node and health interfaces (docs/internals/wire/site.md). A
 // message's index in its list and its field tags are the wire format, so both are append-only.
 #pragma once
 

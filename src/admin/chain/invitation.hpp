@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
 // An invitation is what a node needs to join a chain: each group's genesis and the members' CAs and addresses. Founders
-// assemble it; later members receive it as text (docs/internals/wire.md §4.2). It is not signed: members compare
-// genesis digests out of band, and a wrong address or CA grants no access to a group.
+// assemble it; later members receive it as text (docs/internals/wire/genesis.md §4.2). It is not signed: members
+// compare genesis digests out of band, and a wrong address or CA grants no access to a group.
 #pragma once
 
 #include <string>

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// An organisation's request to add a node to a chain (docs/internals/wire.md §4.1). It holds only public data. The
-// node's keys and the organisation's governor accounts sign it, which prevents tampering and proves possession of the
-// keys.
+// An organisation's request to add a node to a chain (docs/internals/wire/genesis.md §4.1). It holds only public data.
+// The node's keys and the organisation's governor accounts sign it, which prevents tampering and proves possession of
+// the keys.
 #pragma once
 
 #include <span>

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// How the committee of one group agrees on the id and the genesis of another (docs/internals/wire.md §4). The proposal
-// abolishes three accounts for which nobody has a key: one spells the id, and two the digest of the genesis. The
-// contracts of every release allow one open proposal about an account and abolish it only once, so an id has one
+// How the committee of one group agrees on the id and the genesis of another (docs/internals/wire/genesis.md). The
+// proposal abolishes three accounts for which nobody has a key: one spells the id, and two the digest of the genesis.
+// The contracts of every release allow one open proposal about an account and abolish it only once, so an id has one
 // winner, and no node has to execute anything new.
 #pragma once
 

@@ -27,7 +27,7 @@ Result<void> drive_outbox(outbox::Outbox& outbox, std::vector<outbox::Payment> p
   return {};
 }
 
-outbox::Request request_to_send(const Address& account, const outbox::Payment& payment) {
+sdk::Request request_to_send(const Address& account, const outbox::Payment& payment) {
   JsonWriter json;
   json.begin_array().begin_object().key("from").hex(account).key("to").hex(payment.call.to.value_or(Address()));
   json.key("data").hex(payment.call.input).key("gas").quantity(payment.call.gas_limit);
@@ -36,26 +36,26 @@ outbox::Request request_to_send(const Address& account, const outbox::Payment& p
 }
 
 // A signer responds to a batch when all of it is executed, so several batches keep it busy.
-std::vector<outbox::Response> ask_in_parallel(std::span<const outbox::Transport> connections,
-                                              std::span<const outbox::Request> requests) {
-  std::vector<std::future<std::vector<outbox::Response>>> parts;
-  for (const outbox::Transport& connection : connections) {
+std::vector<sdk::Response> ask_in_parallel(std::span<const sdk::Transport> connections,
+                                           std::span<const sdk::Request> requests) {
+  std::vector<std::future<std::vector<sdk::Response>>> parts;
+  for (const sdk::Transport& connection : connections) {
     const std::size_t count = requests.size() / (connections.size() - parts.size());
     parts.push_back(std::async(std::launch::async, connection, requests.first(count)));
     requests = requests.subspan(count);
   }
-  std::vector<outbox::Response> responses;
+  std::vector<sdk::Response> responses;
   for (auto& part : parts) std::ranges::move(part.get(), std::back_inserter(responses));
   return responses;
 }
 
-Result<void> ask_signer(const std::vector<outbox::Transport>& connections, const Address& account,
+Result<void> ask_signer(const std::vector<sdk::Transport>& connections, const Address& account,
                         const std::vector<outbox::Payment>& payments, Refusals& refusals) {
   constexpr std::int32_t kReverted = 3, kOutcomeUnknown = -32002;
-  std::vector<outbox::Request> requests;
+  std::vector<sdk::Request> requests;
   requests.reserve(payments.size());
   for (const outbox::Payment& payment : payments) requests.push_back(request_to_send(account, payment));
-  const std::vector<outbox::Response> responses = ask_in_parallel(connections, requests);
+  const std::vector<sdk::Response> responses = ask_in_parallel(connections, requests);
   Result<void> all;
   for (std::size_t i = 0; i < payments.size(); ++i) {
     const Result<std::string>& result = responses[i].result;
@@ -82,9 +82,9 @@ Result<Submit> submit_with_key(const client::Endpoint& endpoint, const KeyPair& 
 
 Result<Submit> submit_to_signer(const net::ServerUrl& signer, const Address& account) {
   constexpr std::uint32_t kTimeoutMs = 40'000;  // A signer responds within 30 s.
-  std::vector<outbox::Transport> connections(8);
-  for (outbox::Transport& one : connections) one = outbox::batching_transport(signer, kTimeoutMs);
-  if (!TRY(outbox::call_one(connections.front(), {"eth_accounts", "[]"})).contains(to_hex0x(account)))
+  std::vector<sdk::Transport> connections(8);
+  for (sdk::Transport& one : connections) one = sdk::batching_transport(signer, kTimeoutMs);
+  if (!TRY(sdk::call_one(connections.front(), {"eth_accounts", "[]"})).contains(to_hex0x(account)))
     return fail(Code::bad_request, "the signer's token does not allow payments from {}", to_hex0x(account));
   return std::bind_front(ask_signer, std::move(connections), account);
 }

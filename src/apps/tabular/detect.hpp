@@ -7,10 +7,6 @@
 
 namespace hanse::tabular {
 
-// Recognises a byte-order mark, or UTF-16 without one, in the first chunk of a file.
-std::optional<Encoding> detect_unicode(std::string_view head);
-// Chooses UTF-8, GB18030 or Windows-1252. Reads as far as necessary to find enough non-ASCII words. Errors: io.
-Result<Encoding> detect_encoding(InputFile& file);
 // `is_whole_file` tells whether the sample's last line is complete.
 char detect_separator(std::string_view sample, bool is_whole_file);
 // Recognises a bank statement by the start of its decoded text.

@@ -69,15 +69,26 @@ std::optional<Encoding> find_declared_encoding(std::string_view head) {
   return encoding && *encoding >= Encoding::gb18030 ? std::optional(*encoding) : std::nullopt;
 }
 
+// Returns a chunk that starts with the first line that is not ASCII, or nothing.
+Result<std::string_view> read_non_ascii_sample(InputFile& file) {
+  for (std::uint64_t offset = 0;; offset += kChunkSize) {
+    const std::string_view chunk = TRY(file.read(offset));
+    const std::string_view ascii(chunk.begin(), std::ranges::find_if(chunk, [](char c) { return (c & 0x80) != 0; }));
+    if (ascii.size() < kChunkSize) return file.read(offset + ascii.find_last_of("\r\n") + 1);
+  }
+}
+
 Result<Encoding> choose_encoding(InputFile& file, std::string_view head, std::optional<Encoding> configured) {
   // "UTF-16" is parsed as little-endian, so the byte-order mark has the last word.
   if (configured == Encoding::utf16le && head.starts_with("\xFE\xFF")) return Encoding::utf16be;
   if (configured) return *configured;
-  if (const std::optional<Encoding> unicode = detect_unicode(head)) return *unicode;
-  // An editor that saves a file as UTF-8 leaves the declaration unchanged.
+  if (const std::string unicode = detect_unicode(head); !unicode.empty()) return parse_encoding(unicode);
   const std::optional<Encoding> declared = find_declared_encoding(head);
-  const Encoding detected = TRY(detect_encoding(file));
-  return detected == Encoding::utf8 ? detected : declared.value_or(detected);
+  const std::string_view sample = TRY(read_non_ascii_sample(file));
+  // Later damage is then an error with its line, and does not garble the other lines. An editor that saves a file as
+  // UTF-8 leaves the declaration unchanged.
+  if (is_utf8(sample.substr(0, sample.find_first_of("\r\n")))) return Encoding::utf8;
+  return declared.value_or(tables_is_east_asian(to_bridge(sample)) ? Encoding::gb18030 : Encoding::windows1252);
 }
 
 std::optional<Format> configured_format(const ReadOptions& options) {
@@ -99,7 +110,7 @@ Result<bool> is_statement_file(const std::string& path, const ReadOptions& optio
   InputFile file = TRY(open_input(path, options));
   const std::string_view head = TRY(file.read(0));
   if (starts_like_workbook(head)) return false;
-  const Encoding encoding = detect_unicode(head).value_or(Encoding::windows1252);
+  const Encoding encoding = parse_encoding(detect_unicode(head)).value_or(Encoding::windows1252);
   TextInput input(std::move(file), encoding, options.row_size_max);
   TRY(input.extend());
   return detect_statement(input.window()).has_value();

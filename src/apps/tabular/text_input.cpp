@@ -45,7 +45,7 @@ Result<std::string_view> InputFile::read(std::uint64_t offset) {
   }
 }
 
-DecoderPtr make_decoder(Encoding encoding) {
+static DecoderPtr make_decoder(Encoding encoding) {
   HanseDecoder* decoder = nullptr;
   const int status = tables_decoder_create(to_bridge(name_of(encoding)), &decoder);
   CHECK(status == TABLES_OK);

@@ -29,7 +29,6 @@ class InputFile {
 };
 
 using DecoderPtr = std::unique_ptr<HanseDecoder, void (*)(HanseDecoder*)>;
-DecoderPtr make_decoder(Encoding encoding);
 
 // Counts LF, CRLF and CR as one line break each.
 std::size_t count_line_breaks(std::string_view text);

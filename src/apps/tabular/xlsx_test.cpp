@@ -1,5 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
+#include <sys/resource.h>
+
+#include <csignal>
+
 #include "apps/tabular/test_files.hpp"
 #include "apps/tabular/test_workbook.hpp"
 #include "testing/source_dir.hpp"
@@ -88,7 +92,7 @@ TEST_F(Workbook, WritesDatesAsDates) {
 TEST_F(Workbook, WritesAnyTextAndContinuesAFullSheet) {
   auto writer = XlsxWriter::create(path_, 3).value();
   ASSERT_TRUE(writer.add_sheet("Empty", {}));
-  ASSERT_TRUE(writer.add_sheet("a/b&", std::vector<XlsxColumn>{{.name = "t"}, {.name = "n", .is_number = true}}));
+  ASSERT_TRUE(writer.add_sheet("a_b&", std::vector<XlsxColumn>{{.name = "t"}, {.name = "n", .is_number = true}}));
   ASSERT_TRUE(writer.add_row(Texts{"=1+1", "-12.50"}));
   ASSERT_TRUE(writer.add_row(Texts{" <&\1\r\n_x0041_\xFF金 ", "1234567890123456"}));
   ASSERT_TRUE(writer.add_row(Texts{std::string(32'766, 'x') + "😀", "007"}));
@@ -99,6 +103,28 @@ TEST_F(Workbook, WritesAnyTextAndContinuesAFullSheet) {
   EXPECT_EQ(read_rows({.sheet = "3"}), fmt::format("1[t][n]2[{}…][007]", std::string(32'766, 'x')));
   EXPECT_EQ(read_rows({.sheet = "empty"}), "");
   EXPECT_PRED2(contains, read_rows({.sheet = "4"}), "one of: Empty, a_b&");
+}
+
+TEST_F(Workbook, FailsWhereverTheDiskBecomesFull) {
+  const auto write = [&] -> Result<void> {
+    auto writer = TRY(XlsxWriter::create(path_, 2000));
+    TRY(writer.add_sheet("S", std::vector<XlsxColumn>{{.name = "t"}}));
+    for (int row = 0; row < 5000; ++row) TRY(writer.add_row(Texts{std::to_string(row * 7919)}));
+    return writer.finish();
+  };
+  ASSERT_TRUE(write());
+  const std::uintmax_t size = std::filesystem::file_size(path_);
+  rlimit usual{};
+  ASSERT_EQ(::getrlimit(RLIMIT_FSIZE, &usual), 0);
+  const auto handler = std::signal(SIGXFSZ, SIG_IGN);
+  for (const std::uintmax_t limit : {std::uintmax_t{0}, size / 4, size / 2, size * 3 / 4, size - 100}) {
+    const rlimit small{limit, usual.rlim_max};
+    ::setrlimit(RLIMIT_FSIZE, &small);
+    const Result<void> written = write();
+    ::setrlimit(RLIMIT_FSIZE, &usual);
+    EXPECT_EQ(written ? Code::internal : written.error().code, Code::io) << limit;
+  }
+  EXPECT_NE(std::signal(SIGXFSZ, handler), SIG_ERR);
 }
 
 }  // namespace

@@ -2,108 +2,76 @@
 // Copyright the Hanse authors
 #include "apps/tabular/xlsx_writer.hpp"
 
-#include "apps/tabular/bridge_status.hpp"
+#include "apps/tabular/plain_decimal.hpp"
 #include "apps/tabular/reader.hpp"
-#include "apps/tabular/xlsx_xml.hpp"
-#include "base/check.hpp"
 
 namespace hanse::tabular {
+namespace {
 
-struct XlsxWriter::Impl {
-  static constexpr std::size_t kBufferSize = std::size_t{64} << 10;
-  // Entries above 4 GiB need ZIP64, which some spreadsheets cannot read.
-  static constexpr std::uint64_t kSheetSizeMax = std::uint64_t{3} << 30;
+constexpr int kExactDigitsMax = 15;
+// A sheet's XML must stay below 4 GiB, because some spreadsheets cannot read ZIP64.
+constexpr std::uint64_t kSheetSizeMax = std::uint64_t{2} << 30;
+constexpr std::size_t kCellMarkupSize = 64;
 
-  std::string path;
-  std::unique_ptr<HanseZip, void (*)(HanseZip*)> zip{nullptr, tables_zip_free};
-  std::size_t row_count_max = 0;
-  std::vector<std::string> sheets;
-  std::string buffer;
-  // The current sheet.
-  std::string name;
-  std::vector<XlsxColumn> columns;
-  std::size_t row_count = 0;
-  std::uint64_t size = 0;
+std::uint8_t kind_of(const XlsxColumn& column, std::string_view text) {
+  if (column.is_time && text.size() >= 10 && text[4] == '-' && text >= "1900-03") return TABLES_TIME;
+  const bool is_exact =
+      column.is_number && is_plain_decimal(text) && std::ranges::count_if(text, is_ascii_digit) <= kExactDigitsMax;
+  return is_exact ? TABLES_NUMBER : TABLES_TEXT;
+}
 
-  Result<void> flush() {
-    TRY(check_write(tables_zip_write(zip.get(), to_bridge(buffer)), path));
-    size += buffer.size();
-    buffer.clear();
-    return {};
-  }
+Result<std::uint16_t> check_column_count(std::size_t count, std::string_view path) {
+  if (count <= kColumnCountMax) return static_cast<std::uint16_t>(count);
+  return fail(Code::too_large, "cannot write {}: Excel allows at most {} columns; use CSV", printable(path),
+              kColumnCountMax);
+}
 
-  Result<void> start_entry(std::string_view entry) {
-    size = 0;
-    return check_write(tables_zip_start_entry(zip.get(), to_bridge(entry)), path);
-  }
+}  // namespace
 
-  Result<void> start_sheet() {
-    sheets.push_back(make_sheet_name(name, sheets));
-    row_count = 1;
-    append_sheet_start(buffer, columns);
-    return start_entry(fmt::format("xl/worksheets/sheet{}.xml", sheets.size()));
-  }
-
-  Result<void> end_sheet() {
-    append_sheet_end(buffer, row_count, columns.size());
-    return flush();
-  }
-
-  Result<void> check_column_count(std::size_t count) const {
-    if (count <= kColumnCountMax) return {};
-    return fail(Code::too_large, "cannot write {}: Excel allows at most {} columns; use CSV", printable(path),
-                kColumnCountMax);
-  }
-};
-
-XlsxWriter::XlsxWriter(std::unique_ptr<Impl> impl) : impl_(std::move(impl)) {}
-XlsxWriter::XlsxWriter(XlsxWriter&&) noexcept = default;
-XlsxWriter::~XlsxWriter() = default;
-
-Result<XlsxWriter> XlsxWriter::create(const std::string& path, std::size_t sheet_row_count_max) {
-  HanseZip* zip = nullptr;
-  TRY(check_write(tables_zip_create(to_bridge(path), &zip), path));
-  auto impl = std::make_unique<Impl>();
-  impl->path = path;
-  impl->zip.reset(zip);
-  impl->row_count_max = sheet_row_count_max;
-  return XlsxWriter(std::move(impl));
+Result<XlsxWriter> XlsxWriter::create(const std::string& path, std::uint32_t sheet_row_count_max) {
+  HanseXlsx* handle = nullptr;
+  TRY(check_write(tables_xlsx_create(to_bridge(path), &handle), path));
+  XlsxWriter writer;
+  writer.handle_.reset(handle);
+  writer.path_ = path;
+  writer.row_count_max_ = sheet_row_count_max;
+  return writer;
 }
 
 Result<void> XlsxWriter::add_sheet(std::string_view name, std::span<const XlsxColumn> columns) {
-  TRY(impl_->check_column_count(columns.size()));
-  if (!impl_->sheets.empty()) TRY(impl_->end_sheet());
-  impl_->name = name;
-  impl_->columns.assign(columns.begin(), columns.end());
-  if (columns.empty()) impl_->columns.emplace_back();  // Excel rejects an empty list of columns
-  return impl_->start_sheet();
+  name_ = name;
+  columns_.assign(columns.begin(), columns.end());
+  return start_sheet();
 }
 
-Result<void> XlsxWriter::add_row(std::span<const std::string_view> cells) {
-  CHECK(!impl_->sheets.empty());
-  TRY(impl_->check_column_count(cells.size()));
-  if (impl_->row_count >= impl_->row_count_max || impl_->size >= Impl::kSheetSizeMax) {
-    TRY(impl_->end_sheet());
-    TRY(impl_->start_sheet());
+Result<void> XlsxWriter::start_sheet() {
+  const std::uint16_t count = TRY(check_column_count(columns_.size(), path_));
+  std::vector<tables_text> headers;
+  std::vector<std::uint8_t> widths;
+  for (const XlsxColumn& column : columns_) {
+    headers.push_back(to_bridge(column.name));
+    widths.push_back(column.width);
   }
-  append_sheet_row(impl_->buffer, ++impl_->row_count, impl_->columns, cells);
-  if (impl_->buffer.size() < Impl::kBufferSize) return {};
-  return impl_->flush();
+  const unsigned number = ++sheet_counts_[name_];
+  const std::string name = number == 1 ? name_ : fmt::format("{} ({})", name_, number);
+  row_count_ = 1;
+  size_ = 0;
+  return check_write(tables_xlsx_add_sheet(handle_.get(), to_bridge(name), headers.data(), widths.data(), count),
+                     path_);
 }
 
 Result<void> XlsxWriter::add_row(std::span<const std::string> cells) {
-  return add_row(std::vector<std::string_view>(cells.begin(), cells.end()));
+  const std::uint16_t count = TRY(check_column_count(cells.size(), path_));
+  if (row_count_ >= row_count_max_ || size_ >= kSheetSizeMax) TRY(start_sheet());
+  std::vector<tables_value> values(count);
+  for (std::size_t i = 0; i < count; ++i) {
+    values[i].text = to_bridge(cells[i]);
+    if (i < columns_.size()) values[i].kind = kind_of(columns_[i], cells[i]);
+    size_ += cells[i].size() + kCellMarkupSize;
+  }
+  return check_write(tables_xlsx_write_row(handle_.get(), row_count_++, values.data(), count), path_);
 }
 
-Result<void> XlsxWriter::finish() {
-  if (impl_->sheets.empty()) TRY(add_sheet("", {}));
-  TRY(impl_->end_sheet());
-  for (const auto& [entry, content] : make_workbook_parts(impl_->sheets)) {
-    TRY(impl_->start_entry(entry));
-    impl_->buffer = content;
-    TRY(impl_->flush());
-  }
-  return check_write(tables_zip_finish(impl_->zip.get()), impl_->path);
-}
+Result<void> XlsxWriter::finish() { return check_write(tables_xlsx_finish(handle_.get()), path_); }
 
 }  // namespace hanse::tabular

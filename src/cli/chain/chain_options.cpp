@@ -37,7 +37,7 @@ void add_rules_options(Command& app, ChainPlan& plan) {
   app.add_flag_callback(
       "--fisco2", [&plan] { plan.fisco2_rules = plan.native_rules = true; },
       "serve applications and table contracts of FISCO BCOS 2.x; implies --native, and needs numbers as chain and "
-      "group IDs (default for a new chain: 1); cannot be changed later");
+      "group IDs; cannot be changed later");
 }
 
 void add_genesis_options(Command& app, ChainPlan& plan, bool& open) {

@@ -9,11 +9,13 @@
 #include <memory>
 #include <span>
 
+#include "access/sdk/batch_transport.hpp"
 #include "client/outbox/payment.hpp"
-#include "client/outbox/transport.hpp"
 #include "protocol/transaction.hpp"
 
 namespace hanse::outbox {
+
+using sdk::Request, sdk::Response, sdk::Transport;
 
 // What a transaction must name in order to be valid in a group.
 struct Network {

@@ -271,7 +271,7 @@ Result<std::unique_ptr<Node>> connect_native(Transport transport, const std::str
 
 Connect connector(const net::ServerUrl& url, const std::string& group, std::uint32_t timeout_ms) {
   return [=] {
-    Transport transport = batching_transport(url, timeout_ms);
+    Transport transport = sdk::batching_transport(url, timeout_ms);
     return group.empty() ? connect_web3(std::move(transport)) : connect_native(std::move(transport), group);
   };
 }

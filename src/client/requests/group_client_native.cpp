@@ -45,8 +45,8 @@ class NativeGroupClient : public GroupClient {
 
   Result<Outcome> send(const KeyPair& key, const Order& order) override {
     const auto account = TRY(sdk::Account::from_key(suite_, key));
-    const auto transport = [this](std::span<const outbox::Request> requests) {
-      std::vector<outbox::Response> responses;
+    const auto transport = [this](std::span<const sdk::Request> requests) {
+      std::vector<sdk::Response> responses;
       for (const auto& [method, params] : requests) responses.push_back({rpc_.call(method, params)});
       return responses;
     };

@@ -35,7 +35,7 @@ Result<nlohmann::json> account_subject(const ProofRequest& request) {
   return nlohmann::json{{"kind", "account"}, {"address", to_hex0x(*address)}, {"slots", slots}};
 }
 
-// Encodes the key as it is stored; see docs/internals/storage.md §1.
+// Encodes the key as it is stored; see docs/internals/storage/keys.md.
 Result<nlohmann::json> row_subject(const ProofRequest& request) {
   Bytes row = to_bytes(request.key);
   if (request.is_numeric) {

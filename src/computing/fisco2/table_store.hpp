@@ -45,7 +45,7 @@ Result<TableSchema> make_schema(Context& call, std::string_view name, std::strin
 Result<std::optional<TableSchema>> find_table(Context& call, std::string_view stored_name);
 Result<void> store_table(Context& call, const TableSchema& table);
 
-// The layout in the state, which exports read too (docs/internals/storage.md).
+// The layout in the state, which exports read too (docs/internals/storage/keys.md).
 constexpr std::string_view kSchemaTable = "fisco2_tables";  // stored name → TableSchema
 constexpr std::string_view kRowTablePrefix = "fisco2/";     // hash(key) → ListHead; hash(key) sequence(8) → StoredRow
 

@@ -2,9 +2,6 @@
 // Copyright the Hanse authors
 #include "computing/trace_process/serve.hpp"
 
-#include <linux/audit.h>
-#include <linux/filter.h>
-#include <linux/seccomp.h>
 #include <sys/prctl.h>
 #include <sys/resource.h>
 #include <sys/syscall.h>
@@ -18,6 +15,7 @@
 
 #include "computing/trace_process/channel.hpp"
 #include "computing/trace_process/messages.hpp"
+#include "os/call_filter.hpp"
 
 namespace hanse::trace_process {
 namespace {
@@ -84,14 +82,8 @@ Result<std::string> trace(const Channel& node) {
   return job ? trace(*job, node) : pass(job);
 }
 
-#if defined(__x86_64__)
-constexpr std::uint32_t kArchitecture = AUDIT_ARCH_X86_64;
-#elif defined(__aarch64__)
-constexpr std::uint32_t kArchitecture = AUDIT_ARCH_AARCH64;
-#endif
-
 // The system calls for memory, the open socket, the clock, hash table seeds and exiting.
-constexpr std::uint32_t kAllowed[] = {
+constexpr int kAllowed[] = {
     SYS_read,           SYS_write,       SYS_recvfrom,   SYS_sendto,        SYS_ppoll,        SYS_close,
     SYS_mmap,           SYS_munmap,      SYS_mremap,     SYS_mprotect,      SYS_madvise,      SYS_brk,
     SYS_futex,          SYS_sched_yield, SYS_getrandom,  SYS_clock_gettime, SYS_gettimeofday, SYS_rt_sigreturn,
@@ -106,21 +98,9 @@ constexpr std::uint32_t kAllowed[] = {
 
 // All other system calls fail with EPERM.
 Result<void> filter_calls() {
-  const auto load = [](std::size_t at) {
-    return sock_filter BPF_STMT(BPF_LD | BPF_W | BPF_ABS, static_cast<std::uint32_t>(at));
-  };
-  const auto answer = [](std::uint32_t what) { return sock_filter BPF_STMT(BPF_RET | BPF_K, what); };
-  std::vector<sock_filter> program = {load(offsetof(seccomp_data, arch)),
-                                      BPF_JUMP(BPF_JMP | BPF_JEQ | BPF_K, kArchitecture, 1, 0),
-                                      answer(SECCOMP_RET_KILL_PROCESS), load(offsetof(seccomp_data, nr))};
-  for (const std::uint32_t call : kAllowed) {
-    program.push_back(BPF_JUMP(BPF_JMP | BPF_JEQ | BPF_K, call, 0, 1));
-    program.push_back(answer(SECCOMP_RET_ALLOW));
-  }
-  program.push_back(answer(SECCOMP_RET_ERRNO | EPERM));
-  const sock_fprog filter{static_cast<unsigned short>(program.size()), program.data()};
-  if (::prctl(PR_SET_NO_NEW_PRIVS, 1, 0, 0, 0) == 0 && ::prctl(PR_SET_SECCOMP, SECCOMP_MODE_FILTER, &filter) == 0)
-    return {};
+  CallFilter filter(CallFilter::kDeny);
+  filter.add(std::vector(std::begin(kAllowed), std::end(kAllowed)), SECCOMP_RET_ALLOW);
+  if (::prctl(PR_SET_NO_NEW_PRIVS, 1, 0, 0, 0) == 0 && filter.install() == 0) return {};
   return fail(Code::not_supported, "cannot sandbox JavaScript tracers on this machine (seccomp: {})",
               std::strerror(errno));
 }

@@ -3,7 +3,7 @@
 // Decides whether a new store is its consenter's first. Neither the store nor a clock can tell a late join from a lost
 // disk. The other consenters can, because each keeps the id of the first store that it saw of every other consenter.
 //
-// A consenter with a new store does not vote, like a sealer that lost its log (docs/internals/pbft.md). It
+// A consenter with a new store does not vote, like a sealer that lost its log (docs/internals/pbft/recovery.md). It
 // starts to vote when consenters that form a quorum with it name this store as its first, and it has their blocks. Two
 // such sets share 2Q - n - 1 >= f consenters under PBFT, and a lost disk is one of the f faults, so an honest consenter
 // would name the earlier store. A consenter that is not confirmed uses the core's recovery from a lost log.

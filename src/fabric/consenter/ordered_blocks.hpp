@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// An orderer's store for one channel: decided blocks, and the records of its core (docs/internals/storage.md). The
-// envelopes of a proposal are written once, when it is first voted for, and become the block's if it is decided.
+// An orderer's store for one channel: decided blocks, and the records of its core (docs/internals/storage/fabric.md).
+// The envelopes of a proposal are written once, when it is first voted for, and become the block's if it is decided.
 //
 // One thread makes all calls, and any other may sync the store. Errors: io, corrupt.
 #pragma once

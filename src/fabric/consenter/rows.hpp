@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// The entries of an orderer's database for one channel (docs/internals/storage.md). Their tags share the key space with
-// the consensus log.
+// The entries of an orderer's database for one channel (docs/internals/storage/fabric.md). Their tags share the key
+// space with the consensus log.
 #pragma once
 #include "codec/tars.hpp"
 #include "fabric/consenter/cut_block.hpp"

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// The rows of a peer's store for one channel (docs/internals/storage.md). Values are Protocol Buffers.
+// The rows of a peer's store for one channel (docs/internals/storage/fabric.md). Values are Protocol Buffers.
 #pragma once
 #include <compare>
 

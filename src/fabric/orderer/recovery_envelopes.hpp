@@ -1,8 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
 // A BFT consenter that has lost its votes may vote again only after the others have ordered two windows of blocks
-// (docs/internals/pbft.md). An idle group makes empty blocks for it, but Fabric's peers stop at an empty block. So in a
-// channel the consenter submits envelopes of its own, which any orderer accepts and any peer marks invalid.
+// (docs/internals/pbft/recovery.md). An idle group makes empty blocks for it, but Fabric's peers stop at an empty
+// block. So in a channel the consenter submits envelopes of its own, which any orderer accepts and any peer marks
+// invalid.
 #pragma once
 #include "fabric/config/channel_config.hpp"
 #include "protocol/types.hpp"

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// The format of encrypted files (docs/internals/storage.md). Each file has its own key, derived from a random
-// salt in its header, and the nonce of a chunk or frame is its offset. One Encryptor writes a file once, from the
-// start. A file truncated by a crash is never appended to, so no nonce is reused.
+// The format of encrypted files (docs/internals/storage/encryption.md). Each file has its own key, derived from a
+// random salt in its header, and the nonce of a chunk or frame is its offset. One Encryptor writes a file once, from
+// the start. A file truncated by a crash is never appended to, so no nonce is reused.
 //
 // Error texts do not name the file. about_file() adds its name.
 #pragma once

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// Frames on a byte stream (docs/internals/wire.md): a short head that says what it is, and a body. All
+// Frames on a byte stream (docs/internals/wire/peers.md): a short head that says what it is, and a body. All
 // lengths are known, and refused if too long, before memory is taken; memory for a body grows with what has come.
 //   body length 4 ‖ flags 1 (1: the body is zstd) ‖ head length 1 ‖ head ‖ body
 // A long frame comes in parts, so that others need not wait for its end. A part is a frame itself (flags 2 or 3: two

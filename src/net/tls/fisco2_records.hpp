@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
 // The keys and records of the SM TLS of FISCO BCOS 2.x, for either side. It is TLS 1.2 (RFC 5246) with the suite
-// ECDHE_SM4_CBC_SM3 of TLCP, which no maintained library speaks (docs/internals/wire.md §8). The libraries do all
+// ECDHE_SM4_CBC_SM3 of TLCP, which no maintained library speaks (docs/internals/wire/sdk.md). The libraries do all
 // cryptography. Only this module's sources include it.
 #pragma once
 

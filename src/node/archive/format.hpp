@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// The records of an archive file (docs/internals/storage.md). This layer checks order, sizes and checksums, which
-// detects accidental damage. check.hpp verifies that the blocks belong to a group.
+// The records of an archive file (docs/internals/storage/archives.md). This layer checks order, sizes and checksums,
+// which detects accidental damage. check.hpp verifies that the blocks belong to a group.
 #pragma once
 
 #include <iosfwd>

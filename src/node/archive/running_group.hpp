@@ -9,7 +9,7 @@
 
 namespace hanse::node::archive {
 
-// The messages with which a member fetches old blocks (docs/internals/wire.md §5).
+// The messages with which a member fetches old blocks (docs/internals/wire/peers.md §5).
 inline constexpr std::uint8_t kOldBlocksRequestKind = 0x42, kOldBlocksResponseKind = 0x43;
 
 Bytes encode_old_blocks_request(BlockNumber last, BlockNumber first = 0);

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// The messages between a node and an executor (docs/internals/wire.md §9). Only identical builds exchange them, so
+// The messages between a node and an executor (docs/internals/wire/site.md). Only identical builds exchange them, so
 // their format may change between builds.
 #pragma once
 

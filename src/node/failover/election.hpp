@@ -2,7 +2,7 @@
 // Copyright the Hanse authors
 // Decides which of a node's two processes is the primary. One etcd key records this, and changes only by
 // compare-and-swap. The rules for changing it are pure functions that depend on no clock or lease.
-// docs/internals/pbft.md, "A standby", explains why they are safe.
+// docs/internals/pbft/standby.md explains why they are safe.
 #pragma once
 
 #include <map>

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// Detects a database that was rolled back, without interpreting its entries (docs/internals/pbft.md, "Stale copies").
+// Detects a database that was rolled back, without interpreting its entries (docs/internals/pbft/standby.md).
 //
 // A primary numbers the write batches of each database, and starts a new timeline when it begins to lead. A batch is
 // confirmed once it is durable and replicated, so every rightful successor has it. Anyone who has been told a confirmed

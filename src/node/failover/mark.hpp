@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
 // Records a database's role in a failover pair, and its history, under keys that are never replicated
-// (docs/internals/storage.md). An attached database has only the history.
+// (docs/internals/storage/keys.md). An attached database has only the history.
 #pragma once
 
 #include "node/failover/history.hpp"

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// The messages between a primary and its standby (docs/internals/wire.md §9). The first four name a "copy":
+// The messages between a primary and its standby (docs/internals/wire/site.md). The first four name a "copy":
 // one replication session, which starts with a catch-up or a full transfer, then stays in sync, and ends permanently at
 // its first error.
 #pragma once

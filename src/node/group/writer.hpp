@@ -2,9 +2,9 @@
 // Copyright the Hanse authors
 // The writer strand of a group: the only one that writes to its store. It merges whatever waits into one batch, and a
 // sync makes all durable that was written before it. Blocks become visible to readers between the two
-// (docs/internals/storage.md §4: they are decided, a quorum has them on disk), and where nothing waits for them they
-// share the next sync. A write that fails is tried again, the same batch, until it succeeds: nothing is lost, and what
-// depends on it waits.
+// (docs/internals/storage/durability.md §4: they are decided, a quorum has them on disk), and where nothing waits for
+// them they share the next sync. A write that fails is tried again, the same batch, until it succeeds: nothing is lost,
+// and what depends on it waits.
 //
 // The writer syncs small batches itself, which is quickest. After a large one, or while others wait to be written,
 // another strand does it, and the writer goes on. With a standby, durable means that it has the rows too.

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// The coin movements in the index (docs/internals/storage.md). They are stored because the node can derive them only
-// while it keeps the block's state. They have their own last block, so they can be added to an existing index, and a
-// slow execution does not delay the other entries. Functions that read the database can fail with io or corrupt.
+// The coin movements in the index (docs/internals/storage/console.md). They are stored because the node can derive them
+// only while it keeps the block's state. They have their own last block, so they can be added to an existing index, and
+// a slow execution does not delay the other entries. Functions that read the database can fail with io or corrupt.
 #pragma once
 
 #include "access/port/caller.hpp"

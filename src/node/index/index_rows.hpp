@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// The storage format of the index (docs/internals/storage.md). All entries that one batch of blocks adds for an
+// The storage format of the index (docs/internals/storage/console.md). All entries that one batch of blocks adds for an
 // address share one key, so a busy address needs few keys. Numbers in keys are inverted, because the database scans
 // only forwards and clients want the newest entries first.
 #pragma once

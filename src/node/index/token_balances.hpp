@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// Token balances, computed by summing transfer events (docs/internals/storage.md). Contracts are never called, so a
-// token that changes balances without an event has wrong sums, which can be negative. Such sums are kept, but not
+// Token balances, computed by summing transfer events (docs/internals/storage/console.md). Contracts are never called,
+// so a token that changes balances without an event has wrong sums, which can be negative. Such sums are kept, but not
 // listed. All functions that read the database can fail with io or corrupt.
 #pragma once
 

@@ -25,7 +25,7 @@ std::string shown(BytesView bytes) {
   return printable(as_text(bytes)) == as_text(bytes) ? quoted(bytes) : to_hex0x(bytes);
 }
 
-struct TableRow {  // docs/internals/storage.md §1
+struct TableRow {  // docs/internals/storage/keys.md
   std::vector<std::string> values;
   static void fields(auto& self, auto&& field) { field(1, self.values); }
 };

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// The snapshot protocol (docs/internals/wire.md §5). A response carries the ID of its request. It may cover only a
-// prefix of a requested list, in which case the rest is requested again.
+// The snapshot protocol (docs/internals/wire/peers.md §5). A response carries the ID of its request. It may cover only
+// a prefix of a requested list, in which case the rest is requested again.
 #pragma once
 
 #include "codec/tars.hpp"

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// The paths of a node's Fabric data (docs/internals/storage.md). A backup has the same layout. A channel name may
-// contain dots and nearly reach the file name limit, so no path is formed by adding a suffix to a database's name.
+// The paths of a node's Fabric data (docs/internals/storage/fabric.md). A backup has the same layout. A channel name
+// may contain dots and nearly reach the file name limit, so no path is formed by adding a suffix to a database's name.
 #pragma once
 
 #include <array>

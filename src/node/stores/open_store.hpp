@@ -2,9 +2,9 @@
 // Copyright the Hanse authors
 // The store of a group on the disk, between one start and the next. Beside the data folder stands a mark that remembers
 // under which node key its votes were cast: without them this node must not vote as if it had never voted
-// (docs/internals/storage.md §5). A store that is lost, in a group whose other members are a quorum, is set aside,
-// and a new ledger begins with the record that the votes are lost; blocks come from the others, and the core knows when
-// it may vote again.
+// (docs/internals/storage/durability.md §5). A store that is lost, in a group whose other members are a quorum, is set
+// aside, and a new ledger begins with the record that the votes are lost; blocks come from the others, and the core
+// knows when it may vote again.
 //
 // Besides the marker files of store_state.hpp, there are:
 //   data.config        the newest configuration that this node was in: a store that cannot be read does not tell it

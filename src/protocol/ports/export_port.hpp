@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// The queries and replies that ReadExport carries (docs/internals/wire.md §10). Each query has one page of bounded size
-// as its result, except that a page never splits a block or a row. A large page travels in several chunks.
+// The queries and replies that ReadExport carries (docs/internals/wire/export.md). Each query has one page of bounded
+// size as its result, except that a page never splits a block or a row. A large page travels in several chunks.
 //
 // An older node skips unknown tags, so a field that it must not ignore needs a new alternative in ExportQuery.
 #pragma once

@@ -6,7 +6,7 @@
 // A node that is not current fails with not_current where the answer depends on the latest block: for the latest or
 // pending state, and instead of saying that a block, transaction or payment does not exist.
 //
-// A request's place in NodePort and its tags are its form on the wire (docs/internals/wire.md §9), so both only grow.
+// A request's place in NodePort and its tags are its form on the wire (docs/internals/wire/site.md), so both only grow.
 // An older node skips tags that it does not know: a field that it must not ignore needs a new request, or an entry in
 // is_extended (access/port/remote.cpp).
 #pragma once

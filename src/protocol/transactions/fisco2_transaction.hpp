@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// The transactions of FISCO BCOS 2.x: an RLP list of ten signed fields and a signature (docs/internals/wire.md §2).
-// They decode as native transactions of version 0, so their gas and gas price neither limit nor cost anything. Unlike
-// the Tars form, they have one encoding, and their hash covers the signature.
+// The transactions of FISCO BCOS 2.x: an RLP list of ten signed fields and a signature
+// (docs/internals/wire/transactions.md). They decode as native transactions of version 0, so their gas and gas price
+// neither limit nor cost anything. Unlike the Tars form, they have one encoding, and their hash covers the signature.
 #pragma once
 
 #include "protocol/transaction.hpp"

@@ -1,8 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// The two versions of a native transaction's identity (docs/internals/wire.md §2.2). The native hash omits field sizes,
-// so variants that execute differently can share a hash, a signature and a version 1 identity. Version 2 tells them
-// apart. The signed block limit selects the version, so a transaction's identity never changes while it is valid.
+// The two versions of a native transaction's identity (docs/internals/wire/transactions.md §2.2). The native hash omits
+// field sizes, so variants that execute differently can share a hash, a signature and a version 1 identity. Version 2
+// tells them apart. The signed block limit selects the version, so a transaction's identity never changes while it is
+// valid.
 #pragma once
 
 #include "protocol/transaction.hpp"

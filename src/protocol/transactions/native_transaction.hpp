@@ -9,14 +9,14 @@
 
 namespace hanse {
 
-// What is signed, and what clients know as the transaction's hash. docs/internals/wire.md §2.2.
+// What is signed, and what clients know as the transaction's hash. docs/internals/wire/transactions.md §2.2.
 Hash native_transaction_hash(Suite suite, const native::TransactionData& data);
 
 Result<UnverifiedTransaction> parse_native_transaction(BytesView encoded);   // without tx.encoded
 
 // Refuses a call that somebody gave another recipient, or none, by cutting it inside its nonce or its input
-// (docs/internals/wire.md). This is a rule of admission and not of parsing, because stored blocks may hold such a
-// transaction.
+// (docs/internals/wire/transactions.md). This is a rule of admission and not of parsing, because stored blocks may hold
+// such a transaction.
 Result<void> check_is_uncut(const Transaction& tx);
 
 }  // namespace hanse

@@ -4,7 +4,8 @@
 //
 // The signature covers nonce ‖ to ‖ input without lengths, so a relay can move the boundaries between them, and anyone
 // can deploy a contract at the path that results. These rules leave one valid position for the start of a path, and
-// keep other transactions from being read as path transactions. docs/internals/wire.md lists what remains possible.
+// keep other transactions from being read as path transactions. docs/internals/wire/transactions.md lists what remains
+// possible.
 #pragma once
 
 #include "protocol/transaction.hpp"

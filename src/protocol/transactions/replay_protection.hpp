@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// Rules that bind a signature to one chain and one meaning (docs/internals/wire.md). They apply to admission only:
-// stored blocks, and members that run the last release, may hold transactions that break them.
+// Rules that bind a signature to one chain and one meaning (docs/internals/wire/transactions.md). They apply to
+// admission only: stored blocks, and members that run the last release, may hold transactions that break them.
 #pragma once
 
 #include "protocol/group_config.hpp"

@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// FISCO BCOS values as their clients encode them: tars structs, tags as in their definitions (docs/internals/wire.md
-// §2.2). Transactions borrow from the bytes that they were decoded from: a node decodes each once, and copies once.
+// FISCO BCOS values as their clients encode them: tars structs, tags as in their definitions
+// (docs/internals/wire/transactions.md §2.2). Transactions borrow from the bytes that they were decoded from: a node
+// decodes each once, and copies once.
 #pragma once
 
 #include <string_view>

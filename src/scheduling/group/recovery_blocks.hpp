@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
 // Empty blocks for a PBFT sealer that has lost its log. That sealer may vote again only above a certain height, which
-// an idle group would never reach (docs/internals/pbft.md).
+// an idle group would never reach (docs/internals/pbft/recovery.md).
 //
 // The sealer names the height in its status, and the others repeat it in theirs. The blocks are due only while every
 // connected sealer repeats it. So no sealer is asked to vote for a block that it would reject.

@@ -3,7 +3,7 @@
 // Recovers a group in which sealers of weight > f lost their consensus logs. Those sealers wait for replies from a
 // quorum of the others, which does not exist, so operators transfer the information. Each intact sealer issues a
 // statement and promises in its log not to vote below the stated view. Together, the statements cover everything that
-// may have been decided. The proof is in docs/internals/pbft.md.
+// may have been decided. The proof is in docs/internals/pbft/recovery.md.
 //
 // Under Raft the statements only show whose log is the most up to date, and those that lost theirs elect that sealer.
 //

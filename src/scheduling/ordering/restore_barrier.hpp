@@ -5,7 +5,7 @@
 // Backups differ in age, so a quorum of older ones could decide new blocks under numbers that a newer one has. The
 // replica therefore stays silent until every sealer has reported its last block and it has fetched the highest. It
 // then continues in a view above all reported ones, so that no new vote conflicts with a vote in a backup.
-// See docs/internals/pbft.md. This is a value; a restart collects the reports again.
+// See docs/internals/pbft/recovery.md. This is a value; a restart collects the reports again.
 #pragma once
 
 #include <map>

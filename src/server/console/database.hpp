@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// The console's SQLite file, with user data and the node's history (docs/internals/storage.md).
+// The console's SQLite file, with user data and the node's history (docs/internals/storage/console.md).
 // Thread-safe. On an encrypted node the database is held in memory, and each change rewrites <path>.enc in full; only
 // samples may wait a few minutes to be saved.
 #pragma once

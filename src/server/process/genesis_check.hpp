@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
 // Detects peers with a different genesis, which would otherwise show up only as invalid votes. Members compare digests
-// on connecting; on a mismatch they exchange the texts to report the difference (docs/internals/wire.md §5). The group
-// sees such a peer as disconnected, so no quorum counts it. Thread-safe.
+// on connecting; on a mismatch they exchange the texts to report the difference (docs/internals/wire/peers.md §5). The
+// group sees such a peer as disconnected, so no quorum counts it. Thread-safe.
 #pragma once
 
 #include <mutex>

@@ -253,7 +253,7 @@ Result<BlockPtr> ProvenChain::block_by_hash(const Hash& hash) {
 }
 
 // Proofs include a new epoch's configuration only with a later block, which an idle group does not produce. It is
-// therefore read from this block's state (docs/internals/storage.md §1).
+// therefore read from this block's state (docs/internals/storage/keys.md).
 Result<GroupConfig> ProvenChain::config_after(const Block& block) {
   if (block.header.number <= genesis_.number() || config_hash(block.config) == block.extra.next_config)
     return block.config;

@@ -30,7 +30,7 @@ Result<Row> ProvenState::get(BytesView key) const {
   return value;
 }
 
-// The forms of keys: docs/internals/storage.md §1.
+// The forms of keys: docs/internals/storage/keys.md.
 Result<Row> ProvenState::read(BytesView key) const {
   const BytesView rest = key.subspan(1);
   if (key[0] == 'a') return read_account(Address::of(rest));

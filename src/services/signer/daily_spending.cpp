@@ -19,7 +19,7 @@ void add_saturating(U256& sum, const U256& amount) {
 }
 
 // Returns a block such that no earlier one is later than `time_s`. It looks back at most twice as far as necessary.
-Result<std::uint64_t> find_block_before(const outbox::Transport& node, std::uint64_t head, std::uint64_t time_s) {
+Result<std::uint64_t> find_block_before(const sdk::Transport& node, std::uint64_t head, std::uint64_t time_s) {
   for (std::uint64_t step = 1; step < head; step *= 2) {
     const auto block = call_one(node, {"eth_getBlockByNumber", fmt::format(R"(["{:#x}",false])", head - step)});
     if (TRY(outbox::read_number(block, "/timestamp")) < time_s) return head - step;
@@ -35,7 +35,7 @@ Result<U256> quantity_in(const simdjson::dom::element& log, std::string_view key
 
 }  // namespace
 
-Result<void> DailySpending::read_events(const outbox::Transport& node, const Address& token, std::uint64_t first,
+Result<void> DailySpending::read_events(const sdk::Transport& node, const Address& token, std::uint64_t first,
                                         std::uint64_t last) {
   constexpr std::int32_t kLimitExceeded = -32005;
   JsonWriter json;
@@ -66,7 +66,7 @@ Result<void> DailySpending::read_events(const outbox::Transport& node, const Add
 }
 
 // The nonce belongs to a block whose events are included, so a stale node only makes the signer more careful.
-Result<Spent> DailySpending::query_node(const outbox::Transport& node, const Address& token, std::uint64_t since_s) {
+Result<Spent> DailySpending::query_node(const sdk::Transport& node, const Address& token, std::uint64_t since_s) {
   const std::uint64_t head = TRY(outbox::read_number(call_one(node, {"eth_blockNumber", "[]"})));
   const auto nonce =
       call_one(node, {"eth_getTransactionCount", fmt::format(R"(["{}","{:#x}"])", to_hex0x(account_), head)});

@@ -6,14 +6,14 @@
 
 #include <map>
 
-#include "client/outbox/transport.hpp"
+#include "access/sdk/batch_transport.hpp"
 #include "services/signer/token_limits.hpp"
 
 namespace hanse::signer {
 
 class DailySpending {
  public:
-  DailySpending(const Address& account, std::vector<outbox::Transport> nodes)
+  DailySpending(const Address& account, std::vector<sdk::Transport> nodes)
       : account_(account), nodes_(std::move(nodes)) {}
 
   // Tries each node in turn, from the one that the outbox uses, and blocks.
@@ -25,12 +25,11 @@ class DailySpending {
     std::map<std::uint64_t, U256> by_minute;
   };
 
-  Result<Spent> query_node(const outbox::Transport& node, const Address& token, std::uint64_t since_s);
-  Result<void> read_events(const outbox::Transport& node, const Address& token, std::uint64_t first,
-                           std::uint64_t last);
+  Result<Spent> query_node(const sdk::Transport& node, const Address& token, std::uint64_t since_s);
+  Result<void> read_events(const sdk::Transport& node, const Address& token, std::uint64_t first, std::uint64_t last);
 
   Address account_;
-  std::vector<outbox::Transport> nodes_;
+  std::vector<sdk::Transport> nodes_;
   std::map<Address, History> histories_;  // by token
 };
 

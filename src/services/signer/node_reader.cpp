@@ -13,11 +13,11 @@ constexpr std::uint32_t kReadTimeoutMs = 15'000;
 
 NodeReader::NodeReader(const std::vector<net::ServerUrl>& nodes)
     : transports_(kReadThreadCount), threads_(kReadThreadCount) {
-  for (std::vector<outbox::Transport>& own : transports_)
-    for (const net::ServerUrl& url : nodes) own.push_back(outbox::batching_transport(url, kReadTimeoutMs));
+  for (std::vector<sdk::Transport>& own : transports_)
+    for (const net::ServerUrl& url : nodes) own.push_back(sdk::batching_transport(url, kReadTimeoutMs));
 }
 
-void NodeReader::forward(outbox::Request request, rpc::Reply reply) {
+void NodeReader::forward(sdk::Request request, rpc::Reply reply) {
   const std::size_t bytes = kRequestOverhead + request.params.size();
   if (waiting_bytes_.fetch_add(bytes) > kWaitingBytesMax) {
     waiting_bytes_ -= bytes;
@@ -31,12 +31,12 @@ void NodeReader::forward(outbox::Request request, rpc::Reply reply) {
   });
 }
 
-rpc::Outcome NodeReader::ask(std::span<const outbox::Transport> nodes, const outbox::Request& request) {
+rpc::Outcome NodeReader::ask(std::span<const sdk::Transport> nodes, const sdk::Request& request) {
   const std::size_t first = node_index_;
   std::optional<rpc::Outcome> stale;
   std::string problem;
   for (std::size_t i = first; i < first + nodes.size(); ++i) {
-    outbox::Response response = nodes[i % nodes.size()]({&request, 1}).front();
+    sdk::Response response = nodes[i % nodes.size()]({&request, 1}).front();
     if (!response.result && response.error_message.empty()) {
       problem = response.result.error().text;
       continue;

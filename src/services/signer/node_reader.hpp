@@ -7,7 +7,7 @@
 #include <atomic>
 
 #include "access/rpc/answer.hpp"
-#include "client/outbox/transport.hpp"
+#include "access/sdk/batch_transport.hpp"
 #include "net/io.hpp"
 
 namespace hanse::signer {
@@ -17,13 +17,13 @@ class NodeReader {
   explicit NodeReader(const std::vector<net::ServerUrl>& nodes);
 
   // Thread-safe. If too many requests are waiting, it replies immediately with an error.
-  void forward(outbox::Request request, rpc::Reply reply);
+  void forward(sdk::Request request, rpc::Reply reply);
   void prefer(std::size_t node_index) { node_index_ = node_index; }  // Thread-safe.
 
  private:
-  rpc::Outcome ask(std::span<const outbox::Transport> nodes, const outbox::Request& request);
+  rpc::Outcome ask(std::span<const sdk::Transport> nodes, const sdk::Request& request);
 
-  std::vector<std::vector<outbox::Transport>> transports_;  // by thread and node
+  std::vector<std::vector<sdk::Transport>> transports_;  // by thread and node
   std::atomic<std::size_t> node_index_ = 0, turn_ = 0, waiting_bytes_ = 0;
   net::IoPool threads_;
 };

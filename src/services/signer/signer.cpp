@@ -276,9 +276,9 @@ void Signer::Impl::start_senders(const SignerConfig& config) {
   for (const net::ServerUrl& url : sender.nodes)
     options.nodes.push_back(outbox::connector(url, sender.group, kNodeTimeoutMs));
   for (const auto& [account, key] : keys) {
-    std::vector<outbox::Transport> nodes;
+    std::vector<sdk::Transport> nodes;
     nodes.reserve(sender.nodes.size());
-    for (const net::ServerUrl& url : sender.nodes) nodes.push_back(outbox::batching_transport(url, kNodeTimeoutMs));
+    for (const net::ServerUrl& url : sender.nodes) nodes.push_back(sdk::batching_transport(url, kNodeTimeoutMs));
     spending.try_emplace(account, account, std::move(nodes));
   }
   for (const auto& [account, key] : keys) {

@@ -3,7 +3,7 @@
 // A stored trie node: one branch, together with the leaves and extensions directly below it, so that the trie does not
 // depend on the flat state. Above each trie's first branch is a top node with a single child. A node is keyed by its
 // path, and accepted only if it has the hash in its parent. It is immutable once its trie update has finished, and may
-// be shared between threads. The format is in docs/internals/storage.md §1.
+// be shared between threads. The format is in docs/internals/storage/keys.md.
 #pragma once
 
 #include <atomic>

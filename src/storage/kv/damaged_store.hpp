@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// Finds damage in a RocksDB database, and reads or repairs a closed one that has some (docs/internals/storage.md §5).
+// Finds damage in a RocksDB database, and reads or repairs a closed one that has some
+// (docs/internals/storage/durability.md §5).
 #pragma once
 
 #include "storage/kv/erase_ranges.hpp"

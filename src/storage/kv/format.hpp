@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// The version of the stored form, a row that every store has from its first write on (docs/internals/storage.md). It
-// rises when programs of different age could misread each other's rows; they then refuse to start instead.
+// The version of the stored form, a row that every store has from its first write on (docs/internals/storage/keys.md).
+// It rises when programs of different age could misread each other's rows; they then refuse to start instead.
 #pragma once
 
 #include "storage/kv/kv_store.hpp"

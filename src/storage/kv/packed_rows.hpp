@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// Compresses long, repetitive values before they reach the WAL and the memtables (docs/internals/storage.md). A packed
-// value is a zero byte, the original size in four bytes, and an LZ4 block. Use it only for values that never start with
-// zero.
+// Compresses long, repetitive values before they reach the WAL and the memtables (docs/internals/storage/fabric.md). A
+// packed value is a zero byte, the original size in four bytes, and an LZ4 block. Use it only for values that never
+// start with zero.
 #pragma once
 #include "storage/kv/kv_store.hpp"
 

@@ -2,7 +2,7 @@
 // Copyright the Hanse authors
 // The ledger of one group over its store: blocks, receipts, the latest state, configurations by block number, and the
 // consensus log. Everything of a block goes into one batch together with the erasure of its consensus records, so that
-// a crash leaves all of it or nothing (docs/internals/storage.md §3).
+// a crash leaves all of it or nothing (docs/internals/storage/durability.md §3).
 //
 // One writer thread adds to a batch, writes it, then publishes: readers on any thread take view(), the ledger as of the
 // block published last. A batch that failed is written again as it is; nothing is added twice.

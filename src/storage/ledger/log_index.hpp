@@ -3,7 +3,7 @@
 // Indexes blocks by log address and topic, for queries over many blocks. Blocks are grouped into sections of about
 // 130,000 items (log_filter.hpp). A section lists each item's blocks, in pages keyed by the item's first byte. For each
 // address and topic, a query reads one page of about 4 KiB per section, and then only the matching blocks
-// (docs/internals/storage.md, rows 93 and 94). Above the last section it reads the per-block filters.
+// (docs/internals/storage/keys.md, rows 93 and 94). Above the last section it reads the per-block filters.
 //
 // Background jobs build sections from receipts, so block writes pay nothing and existing chains are indexed over time.
 #pragma once

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// The rows of a group's store: keys and the few values that are not plain tars (docs/internals/storage.md §1). The
+// The rows of a group's store: keys and the few values that are not plain tars (docs/internals/storage/keys.md). The
 // first byte of a key is its tag. State rows have tags below kFirstLedgerTag, the store's own row has 0xff, everything
 // between is here. Numbers in keys are big-endian, so that the order of the keys is the order of the chain.
 //

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// Persists the state tries (docs/internals/storage.md §1). Periodic checkpoints save the nodes, and each block records
-// only its changed keys. Applying those keys to the saved tries gives the tries of any block whose state is readable:
-// the last block after a crash, or an earlier one for a proof or snapshot.
+// Persists the state tries (docs/internals/storage/keys.md). Periodic checkpoints save the nodes, and each block
+// records only its changed keys. Applying those keys to the saved tries gives the tries of any block whose state is
+// readable: the last block after a crash, or an earlier one for a proof or snapshot.
 //
 // A large checkpoint is spread over the batches of several blocks. It writes children before their parents and deletes
 // nodes last, so the stored nodes always lead to every leaf that has not changed. Meanwhile a stored hash can be stale,

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// The latest state as a flat map. A key is one tag byte and what follows it (docs/internals/storage.md): account,
+// The latest state as a flat map. A key is one tag byte and what follows it (docs/internals/storage/keys.md): account,
 // storage slot, code, table row. A StateReader answers a key at one fixed point of the chain; a StateDiff is what one
 // block changed.
 #pragma once

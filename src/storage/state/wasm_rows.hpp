@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// The rows that WebAssembly contracts add to the state (docs/internals/storage.md).
+// The rows that WebAssembly contracts add to the state (docs/internals/storage/keys.md).
 #pragma once
 
 #include "storage/state/state.hpp"

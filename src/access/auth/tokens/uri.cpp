@@ -2,54 +2,23 @@
 // Copyright the Hanse authors
 #include "access/auth/tokens/uri.hpp"
 
-#include <arpa/inet.h>
-
-#include <algorithm>
+#include <boost/url/parse.hpp>
 
 #include "base/encoding/url_parts.hpp"
-#include "base/lower_case.hpp"
-#include "base/parse_int.hpp"
-#include "net/address.hpp"
 #include "net/client/server_url.hpp"
 
 namespace hanse::auth {
-namespace {
 
-bool is_uri_letter(char c) { return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z'); }
+bool is_uri(std::string_view text) { return boost::urls::parse_uri(text).has_value(); }
 
-bool is_alphanumeric_or(std::string_view text, std::string_view symbols) {
-  return std::ranges::all_of(text,
-                             [&](char c) { return is_uri_letter(c) || (c >= '0' && c <= '9') || symbols.contains(c); });
-}
-
-bool has_valid_escapes(std::string_view text) {
-  for (std::size_t at = text.find('%'); at != text.npos; at = text.find('%', at + 1))
-    if (at + 2 >= text.size() || !parse_int<std::uint8_t>(text.substr(at + 1, 2), 16)) return false;
-  return true;
-}
-
-Result<net::HostPort> parse_authority(std::string_view text) {
-  const bool has_port = text.contains(':') && !text.ends_with(']');
-  return net::parse_host_port(has_port ? std::string(text) : fmt::format("{}:443", text));
-}
-
-}  // namespace
-
-bool is_uri_scheme(std::string_view text) {
-  return !text.empty() && is_uri_letter(text.front()) && is_alphanumeric_or(text, "+-.");
-}
-
-bool is_uri(std::string_view text) {
-  return text.contains(':') && is_uri_scheme(text.substr(0, text.find(':'))) &&
-         is_alphanumeric_or(text, "-._~!$&'()*+,;=:@%/?#[]") && has_valid_escapes(text);
-}
+bool is_uri_scheme(std::string_view text) { return !text.contains(':') && is_uri(fmt::format("{}:", text)); }
 
 bool is_uri_segment(std::string_view text) {
-  return is_alphanumeric_or(text, "-._~!$&'()*+,;=:@%") && has_valid_escapes(text);
+  return text.find_first_of("/?#") == text.npos && is_uri(fmt::format("urn:{}", text));
 }
 
 bool is_host_and_port(std::string_view text) {
-  return is_alphanumeric_or(text, "-._~:[]") && parse_authority(text).has_value();
+  return text.find_first_of("/?#%!$&'()*+,;=") == text.npos && net::parse_url(text);
 }
 
 std::string_view uri_authority(std::string_view uri) {
@@ -58,7 +27,7 @@ std::string_view uri_authority(std::string_view uri) {
 }
 
 bool is_loopback_authority(std::string_view authority) {
-  return is_host_and_port(authority) && net::is_loopback_host(std::string(parse_authority(authority)->host));
+  return is_host_and_port(authority) && net::is_loopback_host(net::parse_url(authority)->host);
 }
 
 }  // namespace hanse::auth

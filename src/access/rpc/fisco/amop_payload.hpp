@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// What AMOP's messages carry between a client and its node (docs/internals/wire.md §8).
+// What AMOP's messages carry between a client and its node (docs/internals/wire/sdk.md).
 #pragma once
 
 #include <string>

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// What a client asks of a group's events, and what it is answered (docs/internals/wire.md §8).
+// What a client asks of a group's events, and what it is answered (docs/internals/wire/sdk.md).
 #pragma once
 
 #include <memory>

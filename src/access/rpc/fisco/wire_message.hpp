@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// The messages of FISCO BCOS 3 between a node and an SDK over WebSocket (docs/internals/wire.md §8). A request carries
+// The messages of FISCO BCOS 3 between a node and an SDK over WebSocket (docs/internals/wire/sdk.md). A request carries
 // a sequence name that its answer repeats; what a node tells of its own accord has none.
 #pragma once
 

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// The frames of the Channel protocol of FISCO BCOS 2.x (docs/internals/wire.md §8). A response repeats the ID of its
+// The frames of the Channel protocol of FISCO BCOS 2.x (docs/internals/wire/sdk.md). A response repeats the ID of its
 // request.
 #pragma once
 

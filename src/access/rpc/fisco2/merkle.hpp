@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
 // The Merkle trees of FISCO BCOS 2.x, against which its SDKs check proofs. They are computed from a committed block, so
-// all nodes return the same roots, but sealers sign other ones (docs/internals/wire.md §8).
+// all nodes return the same roots, but sealers sign other ones (docs/internals/wire/sdk.md).
 #pragma once
 
 #include "codec/json_writer.hpp"

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// The bulk read of `hanse export` (docs/internals/wire.md §10).
+// The bulk read of `hanse export` (docs/internals/wire/export.md).
 #include "access/rpc/continuation.hpp"
 #include "access/rpc/web3/handlers.hpp"
 #include "base/encoding/base64.hpp"

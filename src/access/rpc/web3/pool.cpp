@@ -90,6 +90,7 @@ void pool_besu_hashes(const Group& group, Params&, Reply reply) {
 
 void pool_besu_transactions(const Group& group, Params& params, Reply reply) {
   const std::uint64_t limit = params.has(0) ? params.quantity(0, "limit") : kNoLimit;
+  if (params.has(1)) params.refuse("filters are not supported; use txpool_contentFrom", kInvalidParams);
   if (params.ok()) answer_list(group, std::move(reply), limit, write_whole);
   else reply(params.refusal());
 }

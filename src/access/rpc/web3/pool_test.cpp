@@ -31,6 +31,8 @@ TEST(Web3Pool, AnswersInBesusShapes) {
   EXPECT_EQ(ask.web3("txpool_besuTransactions", Json::array())["result"][0]["hash"], hash);
   EXPECT_EQ(ask.web3("txpool_besuPendingTransactions", Json::array({5}))["result"][0]["hash"], hash);
   EXPECT_EQ(ask.web3("txpool_besuPendingTransactions", Json::array({0}))["result"], Json::array());
+  const Json filter = {{"from", {{"eq", "0x" + std::string(40, '1')}}}};
+  EXPECT_EQ(ask.web3("txpool_besuPendingTransactions", Json::array({5, filter}))["error"]["code"], -32602);
 }
 
 const Json kCall = {{"to", "0x" + std::string(40, '2')}, {"nonce", "0x4"}};

@@ -129,11 +129,12 @@ void get_signer_metrics(const Group& group, Params& params, Reply reply) {
     reply(params.refusal());
     return;
   }
-  auto start = [node = group.node, first, end](const port::GetHead::Reply& head, Reply reply) {
-    ProposerCount counted{node, besu_metrics_json, 0, head.number + 1};
+  auto start = [node = group.node, first, end, has_first = params.has(0)](const port::GetHead::Reply& head,
+                                                                          Reply reply) {
+    ProposerCount counted{node, besu_metrics_json, 0, head.number};  // Like Besu, it never counts the latest block.
     if (const auto* number = std::get_if<BlockNumber>(&end)) counted.end = std::min(counted.end, *number);
     const auto* number = std::get_if<BlockNumber>(&first);
-    counted.first = number ? *number : counted.end - kBesuRange;
+    counted.first = number ? *number : counted.end - (has_first ? 0 : kBesuRange);
     start_count(std::move(counted), std::move(reply));
   };
   const port::GetHead request{.must_be_current = !std::holds_alternative<BlockNumber>(end)};

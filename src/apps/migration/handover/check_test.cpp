@@ -145,6 +145,7 @@ TEST(RuleFindings, FollowFromTheOldRulesAndTheirUse) {
       {[](Status& status) { status.totals.tx_gas_limit_max = 300'000'001; }, "fork gas_limit"},
       {[](Status& status) { status.totals.tx_gas_used_max = 300'000'001; }, "fork gas_limit"},
       {[](Status& status) { status.totals.blob_transactions = 1; }, "fork blobs"},
+      {[](Status& status) { status.totals.unprotected_transactions = 1; }, "fork unprotected_transactions"},
       {[](Status& status) { status.totals.private_transactions = 1; }, "fork private_transactions"},
   };
   const GroupConfig config = test_planned_genesis().config;

@@ -29,7 +29,7 @@ class NodeComparer {
     const BlockNumber number = status_.last_block + 1;
     TRY(old_node_.check_serves(status_, status_.last_block));
     TRY(new_node_.check_serves(status_, number));
-    const RpcCall call{"eth_getBlockByNumber", fmt::format("[{},false]", block_tag(number))};
+    const sdk::Request call{"eth_getBlockByNumber", fmt::format("[{},false]", block_tag(number))};
     const auto text = TRY(new_node_.read(call));
     const auto block = nlohmann::json::parse(text, nullptr, false);
     for (const auto& [field, hash] : {std::pair("parentHash", imported.last_hash), {"stateRoot", imported.state_root}})
@@ -126,7 +126,7 @@ class NodeComparer {
   }
 
   Result<void> check_state(NodeReader& node, std::string_view name, BlockNumber number) {
-    std::vector<RpcCall> calls;
+    std::vector<sdk::Request> calls;
     calls.reserve(state_queries_.size());
     for (const StateQuery& query : state_queries_)
       calls.push_back({query.method, fmt::format("[{},{}]", query.params, block_tag(number))});
@@ -151,7 +151,7 @@ class NodeComparer {
     return receipts_[index].dump();
   }
 
-  Result<void> expect_same(Subject subject, RpcCall call) {
+  Result<void> expect_same(Subject subject, sdk::Request call) {
     subjects_.push_back(std::move(subject));
     history_calls_.push_back(std::move(call));
     return subjects_.size() < kHistoryQueriesMax ? Result<void>() : flush_history();
@@ -180,7 +180,7 @@ class NodeComparer {
   NodeReader old_node_, new_node_;
   std::vector<StateQuery> state_queries_;
   std::vector<Subject> subjects_;  // One for each of history_calls_.
-  std::vector<RpcCall> history_calls_;
+  std::vector<sdk::Request> history_calls_;
   BlockNumber receipts_block_ = -1;
   nlohmann::json receipts_;  // The old node's, of that block.
   Comparison result_;

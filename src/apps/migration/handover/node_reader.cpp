@@ -16,18 +16,14 @@ constexpr std::size_t kBatchCallsMax = 200;
 
 std::string block_tag(BlockNumber number) { return fmt::format("\"0x{:x}\"", number); }
 
-Result<std::string> NodeReader::call(const RpcCall& call) {
-  auto results = TRY(client_.call_all({&call, 1}));
-  return std::move(results.front());
-}
+Result<std::string> NodeReader::call(const sdk::Request& call) { return call_one(transport_, call); }
 
-Result<std::string> NodeReader::read(const RpcCall& request) { return checked(request, call(request)); }
+Result<std::string> NodeReader::read(const sdk::Request& request) { return checked(request, call(request)); }
 
-Result<std::string> NodeReader::checked(const RpcCall& request, Result<std::string> result) const {
+Result<std::string> NodeReader::checked(const sdk::Request& request, Result<std::string> result) const {
   if (result && *result != "null") return result;
   const Error error = result ? Error{Code::not_found, "the result is null"} : result.error();
-  return fail(error, "{} cannot answer {} {}: {:.300}", client_.url(), request.method, request.params,
-              printable(error.text));
+  return fail(error, "{} cannot answer {} {}: {:.300}", url_, request.method, request.params, printable(error.text));
 }
 
 Result<void> NodeReader::check_responds_after(const Error& error) {
@@ -35,14 +31,14 @@ Result<void> NodeReader::check_responds_after(const Error& error) {
   return {};
 }
 
-Result<std::vector<Result<std::string>>> NodeReader::read_all(std::span<const RpcCall> calls) {
+Result<std::vector<Result<std::string>>> NodeReader::read_all(std::span<const sdk::Request> calls) {
   std::vector<Result<std::string>> texts;
   while (texts.size() < calls.size()) {
     const auto batch = calls.subspan(texts.size(), std::min(kBatchCallsMax, calls.size() - texts.size()));
-    auto results = client_.call_all(batch);
+    auto responses = transport_(batch);
     // Nodes limit the size of a batch and of its response, so a call that failed is repeated alone.
     for (std::size_t i = 0; i < batch.size(); ++i) {
-      auto result = results && (*results)[i] ? std::move((*results)[i]) : call(batch[i]);
+      auto result = responses[i].result ? std::move(responses[i].result) : call(batch[i]);
       if (!result) TRY(check_responds_after(result.error()));
       texts.push_back(checked(batch[i], std::move(result)));
     }
@@ -54,7 +50,7 @@ Result<void> NodeReader::check_serves(const replay::MigrationStatus& status, Blo
   const auto text = TRY(read({"eth_getBlockByNumber", fmt::format("[{},false]", block_tag(status.last_block))}));
   const auto block = nlohmann::json::parse(text, nullptr, false);
   if (!block.contains("hash") || block["hash"] != to_hex0x(status.last_hash))
-    return fail(Code::wrong_genesis, "{} follows another chain: its block {} does not have the hash {}", client_.url(),
+    return fail(Code::wrong_genesis, "{} follows another chain: its block {} does not have the hash {}", url_,
                 status.last_block, to_hex0x(status.last_hash));
   const auto balance =
       read({"eth_getBalance", fmt::format(R"(["{}",{}])", to_hex0x(Address()), block_tag(state_block))});

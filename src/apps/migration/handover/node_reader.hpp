@@ -3,34 +3,33 @@
 // Queries an old or a new node in batches. It blocks, and is not thread-safe.
 #pragma once
 
-#include "apps/migration/replay/batch_client.hpp"
+#include "access/sdk/batch_transport.hpp"
 #include "apps/migration/replay/migration.hpp"
 
 namespace hanse::handover {
-
-using replay::RpcCall;
 
 std::string block_tag(BlockNumber number);
 
 class NodeReader {
  public:
-  explicit NodeReader(net::ServerUrl url) : client_(std::move(url)) {}
+  explicit NodeReader(net::ServerUrl url) : url_(std::move(url)), transport_(sdk::batching_transport(url_)) {}
 
   // Returns the JSON text of the result, or the node's error.
-  Result<std::string> call(const RpcCall& call);
+  Result<std::string> call(const sdk::Request& call);
   // Returns the JSON text of the result. The error, also for a null result, names the node and the call.
-  Result<std::string> read(const RpcCall& request);
+  Result<std::string> read(const sdk::Request& request);
   // Returns what read() gives for each call. It fails as a whole only if the node no longer responds.
-  Result<std::vector<Result<std::string>>> read_all(std::span<const RpcCall> calls);
+  Result<std::vector<Result<std::string>>> read_all(std::span<const sdk::Request> calls);
   // Tells the failure of one call, such as its timeout, from that of the node. Fails in the latter case.
   Result<void> check_responds_after(const Error& error);
   // Fails unless the node has the last imported block, and the state after `state_block`.
   Result<void> check_serves(const replay::MigrationStatus& status, BlockNumber state_block);
 
  private:
-  Result<std::string> checked(const RpcCall& request, Result<std::string> result) const;
+  Result<std::string> checked(const sdk::Request& request, Result<std::string> result) const;
 
-  replay::BatchClient client_;
+  net::ServerUrl url_;
+  sdk::Transport transport_;
 };
 
 }  // namespace hanse::handover

@@ -58,6 +58,11 @@ void add_execution_findings(const replay::MigrationStatus& status, const GroupCo
         {Severity::warning, "code_size_limit",
          fmt::format("the old chain accepts larger contracts than the new group, whose limit is {} bytes", limit),
          "split new contracts that are larger; existing ones keep running"});
+  if (totals.unprotected_transactions > 0)
+    out.push_back({Severity::warning, "unprotected_transactions",
+                   fmt::format("the chain has {} transaction(s) without a chain ID, and Hanse accepts no new ones",
+                               totals.unprotected_transactions),
+                   "give the chain ID to each client that signs transactions"});
   if (totals.blob_transactions > 0)
     out.push_back(
         {Severity::warning, "blobs",

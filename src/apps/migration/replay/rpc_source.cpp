@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-#include "apps/migration/replay/batch_client.hpp"
+#include "access/sdk/batch_transport.hpp"
 #include "apps/migration/replay/block_source.hpp"
+#include "base/display/printable.hpp"
 #include "base/hex.hpp"
 
 namespace hanse::replay {
@@ -13,14 +14,14 @@ std::string_view unquoted(std::string_view json) {
 
 class RpcSource final : public BlockSource {
  public:
-  explicit RpcSource(net::ServerUrl url) : client_(std::move(url)) {}
+  explicit RpcSource(net::ServerUrl url) : url_(std::move(url)), transport_(sdk::batching_transport(url_)) {}
 
   Result<std::optional<BlockNumber>> head() override {
-    const auto text = TRY(client_.call_all(std::array{RpcCall{"eth_blockNumber"}})).front();
-    if (!text) return fail(text.error(), "{}: eth_blockNumber: {}", client_.url(), text.error().text);
+    const auto text = call_one(transport_, {"eth_blockNumber"});
+    if (!text) return fail(text.error(), "{}: eth_blockNumber: {}", url_, printable(text.error().text));
     const auto number = U256::from_quantity(unquoted(*text));
     if (!number || *number > U256(std::numeric_limits<BlockNumber>::max() / 2))
-      return fail(Code::bad_encoding, "{}: eth_blockNumber does not return a block number", client_.url());
+      return fail(Code::bad_encoding, "{}: eth_blockNumber does not return a block number", url_);
     return std::optional(static_cast<BlockNumber>(number->limbs[0]));
   }
 
@@ -52,25 +53,27 @@ class RpcSource final : public BlockSource {
   // Returns the blocks up to the first that fails, and at least one.
   Result<std::vector<Bytes>> request(BlockNumber first, BlockNumber last) {
     const std::string method = uses_older_method_ ? "debug_getBlockRlp" : "debug_getRawBlock";
-    std::vector<RpcCall> calls;
+    std::vector<sdk::Request> calls;
     for (BlockNumber number = first; number <= last; ++number)
       calls.push_back({method, uses_older_method_ ? fmt::format("[{}]", number) : fmt::format("[\"{:#x}\"]", number)});
     std::vector<Bytes> blocks;
-    for (const auto& text : TRY(client_.call_all(calls))) {
+    for (const sdk::Response& response : transport_(calls)) {
+      const Result<std::string>& text = response.result;
       Result<Bytes> block = !text             ? Result<Bytes>(pass(text))
                             : *text == "null" ? fail(Code::not_found, "the node does not have the block")
                                               : from_hex(unquoted(*text));
       if (block && block->size() > kBlockBytesMax)
         block = fail(Code::too_large, "the block has {} bytes; the limit is {}", block->size(), kBlockBytesMax);
       if (!block && blocks.empty())
-        return fail(block.error(), "{}: {} for block {}: {}", client_.url(), method, first, block.error().text);
+        return fail(block.error(), "{}: {} for block {}: {}", url_, method, first, printable(block.error().text));
       if (!block) break;
       blocks.push_back(std::move(*block));
     }
     return blocks;
   }
 
-  BatchClient client_;
+  net::ServerUrl url_;
+  sdk::Transport transport_;
   BlockNumber batch_size_ = 1;
   bool uses_older_method_ = false, has_answered_ = false;
 };

@@ -113,9 +113,9 @@ class XlsxReport final : public ReportWriter {
       sheet_ = sheet;
       std::vector<tabular::XlsxColumn> columns;
       for (const std::string& name : summary.columns) {
-        const unsigned text_width = name == "detail" ? 50 : 24;
-        columns.push_back({name, is_number_column(name) ? 15 : text_width, is_number_column(name),
-                           name == "file_time" || name == "chain_time"});
+        std::uint8_t width = name == "detail" ? 50 : 24;
+        if (is_number_column(name)) width = 15;
+        columns.push_back({name, width, is_number_column(name), name == "file_time" || name == "chain_time"});
       }
       TRY(writer_.add_sheet(sheet, columns));
     }

@@ -2,7 +2,7 @@
 // Copyright the Hanse authors
 // An act is a decision that a quorum of sealers signs with their node keys when no committee can decide. It appoints a
 // committee or suspends a sealer. An act is human-readable text that includes its group and sequence number, so it
-// cannot be replayed. The format is in docs/internals/wire.md.
+// cannot be replayed. The format is in docs/internals/wire/hashes.md.
 #pragma once
 
 #include <string>

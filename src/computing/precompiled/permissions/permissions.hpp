@@ -2,7 +2,7 @@
 // Copyright the Hanse authors
 // What the state says about permissions in a governed group: the administrator, status and method rules of each
 // contract, the status of accounts, and who may deploy. ContractAuth (0x1005), AccountManager (0x10003) and passed
-// proposals change it; permission_gate.hpp asks before each frame. Rows: docs/internals/storage.md.
+// proposals change it; permission_gate.hpp asks before each frame. Rows: docs/internals/storage/keys.md.
 #pragma once
 
 #include "computing/precompiled/governance/committee.hpp"

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// What travels between the hosts of a group (docs/internals/wire.md, envelope): one byte for the kind, then tars. A
-// vote carries its sender's signature over digest_of(message); everything else is trusted to come from the node that
+// What travels between the hosts of a group (docs/internals/wire/peers.md, envelope): one byte for the kind, then tars.
+// A vote carries its sender's signature over digest_of(message); everything else is trusted to come from the node that
 // the gateway proved. Decoding bounds counts and sizes; it believes nothing else.
 #pragma once
 

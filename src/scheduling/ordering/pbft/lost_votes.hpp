@@ -2,9 +2,9 @@
 // Copyright the Hanse authors
 // A replica that lost its consensus log (a damaged or a lost disk) and fetched the ledger again does not know what it
 // voted for. It stays silent until nothing that it could have said matters any more, and then asks for a view that it
-// cannot have been in; docs/internals/pbft.md, proves that this is enough. What it knows for that are the answers of
-// the others to a question that only exists since the loss: how far each had decided, and which view it was in or had
-// asked for.
+// cannot have been in; docs/internals/pbft/recovery.md proves that this is enough. What it knows for that are the
+// answers of the others to a question that only exists since the loss: how far each had decided, and which view it was
+// in or had asked for.
 //
 // A value. The first answer of each sealer in the present epoch counts; another epoch begins anew.
 #pragma once

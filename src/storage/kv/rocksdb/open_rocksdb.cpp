@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// RocksDB with the settings of docs/internals/storage.md: memory is bounded, every checksum is checked, and a log that
-// is damaged anywhere but in its torn last record is an error, never silently shortened (a shortened one would forget
-// votes).
+// RocksDB with the settings of docs/internals/storage/rocksdb.md: memory is bounded, every checksum is checked, and a
+// log that is damaged anywhere but in its torn last record is an error, never silently shortened (a shortened one would
+// forget votes).
 #include <rocksdb/cache.h>
 #include <rocksdb/convenience.h>
 #include <rocksdb/db.h>

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// A database whose entries are in a TiKV cluster, behind a small local journal (docs/internals/storage.md §10).
+// A database whose entries are in a TiKV cluster, behind a small local journal (docs/internals/storage/tikv.md).
 //
 // The journal receives every write before TiKV does, and identifies the database's keys in the cluster. An `owner`
 // names one node's copy of one ledger; the cluster records it, so that the database can be found without the journal.

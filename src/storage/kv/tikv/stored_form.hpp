@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// The formats in the TiKV cluster and the local journal (docs/internals/storage.md §10). Decoders fail with
+// The formats in the TiKV cluster and the local journal (docs/internals/storage/tikv.md). Decoders fail with
 // Code::corrupt. Cluster keys are given without the database's prefix.
 #pragma once
 

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-#include "client/outbox/transport.hpp"
+#include "access/sdk/batch_transport.hpp"
 
 #include <simdjson.h>
 
@@ -9,10 +9,10 @@
 #include "codec/json_document.hpp"
 #include "codec/json_writer.hpp"
 
-namespace hanse::outbox {
+namespace hanse::sdk {
 namespace {
 
-Response response_in(const sdk::JsonRpcClient& client, const simdjson::dom::element& object) {
+Response response_in(const JsonRpcClient& client, const simdjson::dom::element& object) {
   simdjson::dom::element value;
   if (object["error"].get(value) != simdjson::SUCCESS && object["result"].get(value) == simdjson::SUCCESS)
     return {simdjson::minify(value)};
@@ -24,9 +24,9 @@ Response response_in(const sdk::JsonRpcClient& client, const simdjson::dom::elem
 
 bool is_too_large(const Result<std::string>& body) { return !body && body.error().cause == Cause::request_too_large; }
 
-Response send_single(sdk::JsonRpcClient& client, const Request& request) {
+Response send_single(JsonRpcClient& client, const Request& request) {
   constexpr std::int32_t kServerError = -32000;
-  const auto body = client.post(sdk::request_text(request.method, request.params));
+  const auto body = client.post(request_text(request.method, request.params));
   if (is_too_large(body))
     return {std::unexpected(
         Error{.code = Code::too_large, .text = "oversized data: " + body.error().text, .rpc_code = kServerError})};
@@ -85,7 +85,7 @@ class Batcher {
     return {};
   }
 
-  sdk::JsonRpcClient client_;
+  JsonRpcClient client_;
   simdjson::dom::parser parser_;
   std::size_t count_max_ = 1'000;
 };
@@ -97,4 +97,4 @@ Transport batching_transport(const net::ServerUrl& url, std::uint32_t timeout_ms
   return std::bind_front(&Batcher::send, std::make_shared<Batcher>(url, timeout_ms));
 }
 
-}  // namespace hanse::outbox
+}  // namespace hanse::sdk

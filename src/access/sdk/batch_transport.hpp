@@ -10,24 +10,25 @@
 #include "base/result.hpp"
 #include "net/client/server_url.hpp"
 
-namespace hanse::outbox {
+namespace hanse::sdk {
 
 struct Request {
-  std::string method, params;  // The parameters are a JSON array.
+  std::string method;
+  std::string params = "[]";  // A JSON array.
 };
 
 struct Response {
-  Result<std::string> result;                       // As sdk::JsonRpcClient::call() returns it.
+  Result<std::string> result;                       // As JsonRpcClient::call() returns it.
   std::string error_message = {}, error_data = {};  // As the node sent them, if it did. The data is JSON.
 };
 
 // Returns one response per request, in order.
 using Transport = std::function<std::vector<Response>(std::span<const Request>)>;
 
-Transport batching_transport(const net::ServerUrl& url, std::uint32_t timeout_ms);
+Transport batching_transport(const net::ServerUrl& url, std::uint32_t timeout_ms = 60'000);
 
 inline Result<std::string> call_one(const Transport& transport, const Request& request) {
   return transport({&request, 1}).front().result;
 }
 
-}  // namespace hanse::outbox
+}  // namespace hanse::sdk
