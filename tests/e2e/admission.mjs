@@ -3,7 +3,7 @@
 // Copyright the Hanse authors
 // Who and what is let in, on a running chain of two groups: lists that change under open sessions, transactions replayed in
 // another group or chain, signatures at the edges, clients that exhaust a node, secrets in logs and files. What needs no
-// whole system is held by the tests of the modules; docs/internals/testing.md says which.
+// whole system is held by the tests of the modules; docs/internals/testing/untrusted-input.md says which.
 import { execFileSync } from 'node:child_process';
 import { readFileSync, readdirSync, statSync, writeFileSync } from 'node:fs';
 import { Agent, request } from 'node:http';

@@ -38,7 +38,6 @@ const kCoveredByCi = new Map([
   ['./dev demo', 'the test system/demo'],
   ['./dev test', '.ci/run runs it with --all'],
   ['npm ci', 'tools/setup runs it in each example'],
-  ['npm install --global solc', 'tools/setup installs it in examples/ethereum'],
   ['rustup target add wasm32-unknown-unknown', 'tools/setup installs the target'],
 ]);
 const kNpmProjects = ['examples/ethereum', 'examples/fabric', 'examples/fabric/chaincode'];

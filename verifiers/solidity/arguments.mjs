@@ -2,7 +2,7 @@
 // Copyright the Hanse authors
 // The arguments of HanseGroup, from a genesis and from the members of a proof's file.
 
-// For the constructor. The text must be the trusted genesis in its canonical form (docs/internals/wire.md §4).
+// For the constructor. The text must be the trusted genesis in its canonical form (docs/internals/wire/genesis.md).
 export function genesisArguments(canonical) {
   const value = key => canonical.match(new RegExp(`^${key} = (\\S+)$`, 'm'))?.[1]; // [chain] has the first chain_id
   if (!/^\[chain\]\nsm_crypto = false\nchain_id = [\w-]+\ngroup_id = [\w-]+\n/.test(canonical))

@@ -48,8 +48,10 @@ export async function checkMonitoring(url, lastOldBlock) {
   await assert.rejects(rpc(url, 'clique_getSigners', ethers.toQuantity(lastOldBlock)), /was imported/);
   const metrics = await rpc(url, 'qbft_getSignerMetrics');
   assert.deepEqual(metrics.map(({ address }) => address), validators);
-  assert.equal(metrics.reduce((sum, { proposedBlockCount }) => sum + Number(proposedBlockCount), 0), newBlocks);
-  assert.equal(metrics.find(({ address }) => address === head.miner).lastProposedBlockNumber, head.number);
+  assert.equal(metrics.reduce((sum, { proposedBlockCount }) => sum + Number(proposedBlockCount), 0), newBlocks - 1);
+  assert.equal(Math.max(...metrics.map(({ lastProposedBlockNumber }) => Number(lastProposedBlockNumber))), head.number - 1);
+  const none = await rpc(url, 'qbft_getSignerMetrics', 'latest');
+  assert.deepEqual(none.map(({ proposedBlockCount }) => proposedBlockCount), validators.map(() => '0x0'));
   assert.equal((await rpc(url, 'clique_status')).numBlocks, newBlocks);
   const nodes = [await rpc(url, 'admin_nodeInfo'), ...await rpc(url, 'admin_peers')];
   const nodeAccounts = nodes.map(({ id }) => ethers.computeAddress(`0x04${id}`).toLowerCase());

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// Native transactions (docs/internals/wire.md §2.2) as a client makes them, version 0: the tars form and what is signed.
+// Native transactions (docs/internals/wire/transactions.md §2.2) as a client makes them, version 0: the tars form and
+// what is signed.
 import { ethers } from '../harness/chain.mjs';
 
 const be = (value, size) => { const out = Buffer.alloc(8); out.writeBigInt64BE(BigInt(value)); return out.subarray(8 - size); };

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// The recovery procedures of docs/operate/run-a-node.md for one group, in the manual's steps.
+// The recovery procedures of docs/operate/runbooks/recovery.md for one group, in the manual's steps.
 import assert from 'node:assert/strict';
 import { renameSync } from 'node:fs';
 import { rpc, sleep } from '../harness/chain.mjs';

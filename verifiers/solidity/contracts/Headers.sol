@@ -66,7 +66,7 @@ library Headers {
     uint256 private constant RAFT_BIT = 1 << 11;
     uint256 private constant HALF_ORDER = 0x7fffffffffffffffffffffffffffffff5d576e7357a4501ddfe92f46681b20a0; // EIP-2
 
-    /// What stands between tag and body in each bound hash of a group (docs/internals/wire.md §3.2).
+    /// What stands between tag and body in each bound hash of a group (docs/internals/wire/hashes.md §3.2).
     function domainOf(string memory chain, string memory group) internal pure returns (bytes memory) {
         return abi.encodePacked(uint32(bytes(chain).length), chain, uint32(bytes(group).length), group);
     }

@@ -11,7 +11,8 @@ import { recover, standard, type Suite } from './suite.js';
 import { emptyRoot, valueIn } from './trie.js';
 
 const kSlotsMax = 1024, kTableBytesMax = 255, kRowsAccount = fixed(0x1fff, 20), kRowPrefix = 0x74, kNativeType = 0x46;
-// By type (docs/internals/wire.md §2.1): how many items a transaction has, and the place of its receiver, which value and input follow.
+// By type (docs/internals/wire/transactions.md §2.1): how many items a transaction has, and the place of its receiver,
+// which value and input follow.
 const kWeb3Forms = new Map([[0, [9, 3]], [1, [11, 4]], [2, [12, 5]], [4, [13, 5]]]);
 
 function countOf(item: Item): number {

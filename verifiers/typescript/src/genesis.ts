@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// A genesis file as people save it, its canonical text (docs/internals/wire.md §4), and the members of epoch 0.
+// A genesis file as people save it, its canonical text (docs/internals/wire/genesis.md), and the members of epoch 0.
 import { sha256 } from '@noble/hashes/sha2.js';
 import { digitsOf, fromHex, utf8 } from './bytes.js';
 import { demand } from './errors.js';

@@ -71,7 +71,7 @@ export class Members {
     return { fingerprint: this.fingerprint, chain, group, epoch: epoch.number, block, fact };
   }
 
-  // docs/internals/wire.md §3.2
+  // docs/internals/wire/hashes.md §3.2
   #boundHash(tag: string, body: Uint8Array): Uint8Array {
     const texts = [tag, this.#genesis.chain, this.#genesis.group].map(utf8);
     return this.#suite.hash(concat(...texts.flatMap(text => [fixed(text.length, 4), text]), body));

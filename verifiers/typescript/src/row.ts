@@ -4,7 +4,7 @@ import { fromHex, type Hex, toHex } from './bytes.js';
 import { ProofError } from './errors.js';
 import { decode } from './tars.js';
 
-/** The values in a row of a table with fields (docs/internals/storage.md §1); undefined where the bytes are no such row. */
+/** The values in a row of a table with fields (docs/internals/storage/keys.md); undefined for any other bytes. */
 export function fieldsOf(value: Hex): Hex[] | undefined {
   try {
     const { members } = decode(fromHex(value), 'claim'), fields = members.get(1);

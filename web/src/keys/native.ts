@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// Signs FISCO BCOS transactions of version 2 (docs/internals/wire.md). Only native transactions can name a path.
+// Signs FISCO BCOS transactions of version 2 (docs/internals/wire/transactions.md). Only native transactions can name a
+// path.
 import { keccak256, SigningKey } from 'ethers/crypto';
 import { concat, dataLength, toBeHex, toUtf8Bytes, type BytesLike } from 'ethers/utils';
 

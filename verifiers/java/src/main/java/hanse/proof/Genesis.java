@@ -16,8 +16,9 @@ import org.bouncycastle.util.Pack;
 import org.bouncycastle.util.encoders.Hex;
 
 /**
- * Rule 1: the trusted genesis, and its canonical form (docs/internals/wire.md §4), which a proof must carry. The constructor reads
- * the keys in canonical order and writes each as it goes. It does not check the limits that only a node needs.
+ * Rule 1: the trusted genesis, and its canonical form (docs/internals/wire/genesis.md), which a proof must carry. The
+ * constructor reads the keys in canonical order and writes each as it goes. It does not check the limits that only a
+ * node needs.
  */
 final class Genesis {
   private static final List<String> FEATURES = List.of("evm_osaka", "write_set_root", "precompiled", "membership", "system_contracts",
@@ -63,7 +64,7 @@ final class Genesis {
     fingerprint = Hex.toHexString(sha256(canonicalText.getBytes(StandardCharsets.US_ASCII)), 0, 20);
   }
 
-  /** docs/internals/wire.md §3.2. */
+  /** docs/internals/wire/hashes.md §3.2. */
   byte[] boundHash(String tag, byte[] body) {
     return suite.hash(sized(tag), sized(chain), sized(group), body);
   }
