@@ -6,7 +6,7 @@
 //   --skip a,b      the stages to leave out
 //   --prefix DIR    use the package that is installed in DIR, such as /usr (default: install this build temporarily)
 import { execFileSync } from 'node:child_process';
-import { mkdtempSync, rmSync } from 'node:fs';
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join, relative } from 'node:path';
 import { hanse, option, root } from './harness/chain.mjs';
@@ -21,6 +21,7 @@ const stages = selectStages(kStages);
 
 const directory = mkdtempSync(join(tmpdir(), 'hanse-kit-'));
 process.on('exit', () => rmSync(directory, { recursive: true, force: true }));
+writeFileSync(join(directory, 'package.json'), '{}');   // Many home directories have one, above the installation.
 const prefix = option('prefix', '') || join(directory, 'usr');
 if (!option('prefix', '')) {
   const env = { ...process.env, HANSE_PRESET: relative(join(root, 'build'), dirname(hanse)) };
