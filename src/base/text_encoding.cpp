@@ -40,7 +40,6 @@ void unify_line_ends(std::string& text) {
 }  // namespace
 
 std::string detect_unicode(std::string_view sample) {
-  constexpr int kConfidenceMin = 20;  // ICU gives up to 15 without any evidence.
   icu::ErrorCode status;
   const icu::LocalUCharsetDetectorPointer detector(ucsdet_open(status));
   ucsdet_setText(detector.getAlias(), sample.data(), static_cast<std::int32_t>(sample.size()), status);
@@ -48,7 +47,9 @@ std::string detect_unicode(std::string_view sample) {
   const UCharsetMatch** matches = ucsdet_detectAll(detector.getAlias(), &count, status);
   for (const UCharsetMatch* match : std::span(matches, count)) {
     const std::string_view name = ucsdet_getName(match, status);
-    if (name.starts_with("UTF-") && ucsdet_getConfidence(match, status) >= kConfidenceMin) return std::string(name);
+    // ICU gives up to 15 without any evidence, and 80 to a few bytes that happen to be valid UTF-32.
+    const int confidence_min = name.starts_with("UTF-32") ? 100 : 20;
+    if (name.starts_with("UTF-") && ucsdet_getConfidence(match, status) >= confidence_min) return std::string(name);
   }
   return {};
 }

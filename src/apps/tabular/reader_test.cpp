@@ -50,7 +50,7 @@ TEST_F(TextFile, DetectsTheEncodingEvenIfTheFirstChunkIsAscii) {
       {"\xBD\xF0\xB6\xEE", "金额"},
       {"A\xB9\xC9", "A股"},
       {"1\xD4\xAA 2\xD4\xAA \xBD\xE8", "1元 2元 借"},
-      {"\xD5\xC5\x95\x32\x82\x36", "张𠀀"},
+      {"\xBB\xA7\xC3\xFB\xD5\xC5\x95\x32\x82\x36", "户名张𠀀"},
       {"M\xFCller", "Müller"},
       {"Gr\xF6\337e a\xE7\xE3o", "Größe ação"},
       {"5\xA0\x80", "5\u00A0€"},
@@ -63,8 +63,9 @@ TEST_F(TextFile, DetectsTheEncodingEvenIfTheFirstChunkIsAscii) {
 }
 
 TEST_F(TextFile, ReadsUtf16WithAndWithoutAMark) {
-  for (const auto content : {"\xFF\xFE\0N\t\0x\0"sv, "\0N\t\0x\0"sv, "\xFE\xFFN\0\0\t\0x"sv, "N\0\0\t\0x"sv}) {
-    EXPECT_EQ(rows_of(content), "1[一][x]");
+  for (const auto content :
+       {"\xFF\xFE\0N\t\0x\0y\0"sv, "\0N\t\0x\0y\0"sv, "\xFE\xFFN\0\0\t\0x\0y"sv, "N\0\0\t\0x\0y"sv}) {
+    EXPECT_EQ(rows_of(content), "1[一][xy]");
   }
   EXPECT_EQ(describe(info_), "CSV, UTF-16BE, separated by tabs");
 }
