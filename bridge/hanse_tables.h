@@ -31,8 +31,8 @@ int tables_decoder_create(tables_text label, HanseDecoder** decoder);
 /* After TABLES_INVALID, `output` has the text before the invalid sequence. */
 int tables_decoder_decode(HanseDecoder* decoder, tables_text input, bool is_last, tables_text* output);
 void tables_decoder_free(HanseDecoder* decoder);
-/* Guesses whether text in a code page, which may be cut off, uses an East Asian one. */
-bool tables_is_east_asian(tables_text sample);
+/* Returns "UTF-8", "gb18030" or "windows-1252". */
+tables_text tables_guess_encoding(tables_text sample);
 
 typedef struct {
   size_t start, size; /* in the row's text */

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-//! Converts text to UTF-8 in chunks, which may end inside a character.
+//! Guesses the encoding of text, and converts it to UTF-8 in chunks, which may end inside a character.
 use crate::abi::{Status, Text, fail, free, guard};
 use chardetng::{EncodingDetector, Iso2022JpDetection, Utf8Detection};
-use encoding_rs::{DecoderResult, Encoding};
+use encoding_rs::{DecoderResult, Encoding, GB18030, UTF_8, WINDOWS_1252};
 use std::ffi::c_int;
 
 struct Decoder {
@@ -47,9 +47,23 @@ extern "C" fn tables_decoder_free(decoder: Option<Box<Decoder>>) {
     free(decoder);
 }
 
-#[unsafe(no_mangle)]
-unsafe extern "C" fn tables_is_east_asian(sample: Text) -> bool {
+fn guess_line(line: &[u8]) -> &'static Encoding {
     let mut detector = EncodingDetector::new(Iso2022JpDetection::Deny);
-    detector.feed(sample.bytes(), false);
-    !detector.guess(None, Utf8Detection::Deny).is_single_byte()
+    detector.feed(line, true);
+    match detector.guess(None, Utf8Detection::Allow).name() {
+        "UTF-8" => UTF_8,
+        // A short Western text may pass for any Latin code page, and a no-break space with a euro sign for IBM866.
+        "windows-1250" | "windows-1252" | "windows-1254" | "windows-1257" | "windows-1258" | "ISO-8859-2"
+        | "ISO-8859-4" | "ISO-8859-13" | "IBM866" => WINDOWS_1252,
+        _ => GB18030,
+    }
+}
+
+/// One invalid byte makes chardetng rule an encoding out, so the lines vote. A tie goes to the stricter encoding.
+#[unsafe(no_mangle)]
+unsafe extern "C" fn tables_guess_encoding(sample: Text) -> Text {
+    let lines = sample.bytes().split(|byte| b"\r\n".contains(byte)).filter(|line| !line.is_ascii());
+    let votes: Vec<_> = lines.take(200).map(guess_line).collect();
+    let count = |encoding: &&Encoding| votes.iter().filter(|vote| *vote == encoding).count();
+    Text::new([WINDOWS_1252, GB18030, UTF_8].into_iter().max_by_key(count).unwrap_or(UTF_8).name().as_bytes())
 }

@@ -65,12 +65,12 @@ void look_at_local_roles(const std::string& folder, Findings& out) {
     auto file = ConfigFile::load(path);
     const std::string role = file ? file->text_or(section, key, "") : "";
     if (role.empty() || role == "none") return;
-    out.push_back({.stops = false,
-                   .subject = "clients",
-                   .text = fmt::format("[{}] {} = {} in {} stops working with this release: {}", section, key, role,
-                                       path, effect),
-                   .fix = fmt::format("{}; delete the line once no process can return to 0.4.0", fix),
-                   .is_advisory = true});
+    out.push_back(
+        {.stops = false,
+         .subject = "clients",
+         .text = fmt::format("[{}] {} = {} in {} has no effect in this release: {}", section, key, role, path, effect),
+         .fix = fmt::format("{}; delete the line once no process can return to 0.4.0", fix),
+         .is_advisory = true});
   };
   if (const std::string& policy = config->rpc.access_policy_file; !policy.empty())
     report(policy, "access", "local", "programs on this machine need a credential",

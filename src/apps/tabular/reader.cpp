@@ -85,10 +85,9 @@ Result<Encoding> choose_encoding(InputFile& file, std::string_view head, std::op
   if (const std::string unicode = detect_unicode(head); !unicode.empty()) return parse_encoding(unicode);
   const std::optional<Encoding> declared = find_declared_encoding(head);
   const std::string_view sample = TRY(read_non_ascii_sample(file));
-  // Later damage is then an error with its line, and does not garble the other lines. An editor that saves a file as
-  // UTF-8 leaves the declaration unchanged.
-  if (is_utf8(sample.substr(0, sample.find_first_of("\r\n")))) return Encoding::utf8;
-  return declared.value_or(tables_is_east_asian(to_bridge(sample)) ? Encoding::gb18030 : Encoding::windows1252);
+  const Encoding guessed = TRY(parse_encoding(from_bridge(tables_guess_encoding(to_bridge(sample)))));
+  // An editor that saves a file as UTF-8 leaves the declaration unchanged.
+  return guessed == Encoding::utf8 ? guessed : declared.value_or(guessed);
 }
 
 std::optional<Format> configured_format(const ReadOptions& options) {

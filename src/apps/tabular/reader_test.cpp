@@ -50,7 +50,11 @@ TEST_F(TextFile, DetectsTheEncodingEvenIfTheFirstChunkIsAscii) {
       {"\xBD\xF0\xB6\xEE", "金额"},
       {"A\xB9\xC9", "A股"},
       {"1\xD4\xAA 2\xD4\xAA \xBD\xE8", "1元 2元 借"},
-      {"\xBB\xA7\xC3\xFB\xD5\xC5\x95\x32\x82\x36", "户名张𠀀"},
+      {"\xD5\xC5\x95\x32\x82\x36", "张𠀀"},
+      {"\xC2\xED\xB3\xAC", "马超"},
+      {"\xA3"
+       "5",
+       "£5"},
       {"M\xFCller", "Müller"},
       {"Gr\xF6\337e a\xE7\xE3o", "Größe ação"},
       {"5\xA0\x80", "5\u00A0€"},
@@ -60,6 +64,10 @@ TEST_F(TextFile, DetectsTheEncodingEvenIfTheFirstChunkIsAscii) {
   for (const auto& [saved, text] : cases) {
     EXPECT_EQ(rows_of(padding + std::string(saved)).substr(padding.size() + 2), fmt::format("2[{}]", text));
   }
+}
+
+TEST_F(TextFile, ReadsGb18030WhoseFirstLineIsAlsoValidUtf8) {
+  EXPECT_EQ(rows_of("\xD6\xA3\xCE\xB0\n\xD5\xC5\xC8\xFD\n\xBD\xF0\xB6\xEE"), "1[郑伟]2[张三]3[金额]");
 }
 
 TEST_F(TextFile, ReadsUtf16WithAndWithoutAMark) {
@@ -131,6 +139,8 @@ TEST_F(TextFile, NamesTheCauseOfAFailure) {
       {"a,b\n\"x\ny\",\"z\n1,2\n", "line 3: a quote is not closed"},
       {"a;b\n1;\"x\n2;\"y\"\n3;z\n", "line 2: a quote is not closed"},
       {"金额\nMüller\nx\xFF\n", "line 3: the text is not valid UTF-8"},
+      {"M\xC3\nMüller\n", "line 1: the text is not valid UTF-8"},
+      {"\xBD\xF0\xB6\xEE\n\xD5\xC5\xC8,1\n", "line 2: the text is not valid GB18030"},
       {"\xFF\xFEx\0\n\0y"sv, "line 2: the text is not valid UTF-16LE"},
       {"\xD0\xCF\x11\xE0\xA1\xB1", "damaged or incomplete"},
       {"\r\n<HTML><table>", "HTML"},
