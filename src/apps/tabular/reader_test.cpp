@@ -48,7 +48,7 @@ TEST_F(TextFile, DetectsTheEncodingEvenIfTheFirstChunkIsAscii) {
   const TextCases cases = {
       {"Müller 金额", "Müller 金额"},
       {"\xBD\xF0\xB6\xEE", "金额"},
-      {"A\xB9\xC9", "A股"},
+      {"A\xB9\xC9\xBD\xBB\xD2\xD7", "A股交易"},
       {"1\xD4\xAA 2\xD4\xAA \xBD\xE8", "1元 2元 借"},
       {"\xD5\xC5\x95\x32\x82\x36", "张𠀀"},
       {"\xC2\xED\xB3\xAC", "马超"},
