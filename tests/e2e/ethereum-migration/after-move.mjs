@@ -72,7 +72,8 @@ export async function checkUnansweredQueries(move, lastOldBlock) {
     const forward = () => rpc(url, method, ...params).then(result => ({ result }), ({ message }) => ({ error: { code: -32000, message } }));
     return { jsonrpc: '2.0', id, ...isLater ? { result: null } : replaced[method] ?? await forward() };
   };
-  const server = createServer(async (request, response) => response.end(JSON.stringify(await Promise.all((await json(request)).map(answer)))));
+  const answerAll = body => Array.isArray(body) ? Promise.all(body.map(answer)) : answer(body);
+  const server = createServer(async (request, response) => response.end(JSON.stringify(await answerAll(await json(request)))));
   await once(server.listen(0, '127.0.0.1'), 'listening');
   const run = (verb, ...args) => move.chain.jsonLater(...migrate(verb, move.dir, '--rpc', `http://127.0.0.1:${server.address().port}`, ...args));
   try {

@@ -33,7 +33,8 @@ export async function run(cross) {
     const forwarded = isPruned && kPrunedMethods.includes(method) ? Promise.reject(new Error('missing trie node')) : rpc(chain.web3(0), method, ...params);
     return { jsonrpc: '2.0', id, ...await forwarded.then(result => ({ result }), ({ code = -32000, message, data }) => ({ error: { code, message, data } })) };
   };
-  const server = createServer(async (request, response) => response.end(JSON.stringify(await Promise.all((await json(request)).map(answer)))));
+  const answerAll = body => Array.isArray(body) ? Promise.all(body.map(answer)) : answer(body);
+  const server = createServer(async (request, response) => response.end(JSON.stringify(await answerAll(await json(request)))));
   await once(server.listen(0, '127.0.0.1'), 'listening');
   try {
     const move = new Move(chain, 'genesis.json');
