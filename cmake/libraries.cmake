@@ -23,10 +23,6 @@ pkg_check_modules(jemalloc REQUIRED IMPORTED_TARGET jemalloc)        # libjemall
 pkg_check_modules(xxhash REQUIRED IMPORTED_TARGET libxxhash)         # libxxhash-dev
 find_library(GMP_LIBRARY gmp REQUIRED)                               # libgmp-dev; shared, as the LGPL suggests
 
-find_library(BOOST_URL_ARCHIVE libboost_url.a REQUIRED)              # libboost-url1.81-dev
-add_library(urls INTERFACE)
-target_link_libraries(urls INTERFACE ${BOOST_URL_ARCHIVE})
-
 # Its archive: only ristretto255 is taken from it.
 find_library(SODIUM_ARCHIVE libsodium.a REQUIRED)                    # libsodium-dev
 add_library(privacy_libraries INTERFACE)

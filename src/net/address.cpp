@@ -2,8 +2,8 @@
 // Copyright the Hanse authors
 #include "net/address.hpp"
 
-#include <boost/url/parse.hpp>
-
+#include "base/encoding/url_parts.hpp"
+#include "base/lower_case.hpp"
 #include "base/parse_int.hpp"
 
 namespace hanse::net {
@@ -42,20 +42,24 @@ std::string reachable_host(const std::string& listen_host) {
 }
 
 Result<HttpUrl> parse_url(std::string_view text) {
-  using boost::urls::scheme;
-  const std::string absolute = fmt::format("{}{}", text.contains("://") ? "" : "http://", text);
-  const auto url = boost::urls::parse_absolute_uri(absolute);
-  const scheme kind = url ? url->scheme_id() : scheme::none;
-  const bool is_https = kind == scheme::https || kind == scheme::wss;
-  if ((!is_https && kind != scheme::http && kind != scheme::ws) || url->has_userinfo() || url->encoded_host().empty() ||
-      url->host_type() == boost::urls::host_type::ipvfuture || (url->has_port() && url->port_number() == 0))
-    return fail(Code::bad_config, "\"{}\" is not an http://host:port or https://host:port address", text);
-  return HttpUrl{
-      .host = std::string(url->encoded_host_address()),
-      .port = url->has_port() ? url->port_number() : boost::urls::default_port(kind),
-      .target = (url->encoded_path().empty() ? "/" : "") + std::string(url->encoded_target()),
-      .is_https = is_https,
-  };
+  const std::string_view whole = text;
+  HttpUrl url;
+  const UrlParts parts(text);
+  const std::string scheme = in_lower_case(parts.scheme);
+  url.is_https = scheme == "https" || scheme == "wss";
+  if (url.is_https) url.port = 443;
+  if (url.is_https || scheme == "http" || scheme == "ws") text = parts.after_scheme;
+  if (const auto slash = text.find('/'); slash != text.npos) {
+    url.target = text.substr(slash);
+    text = text.substr(0, slash);
+  }
+  const bool has_port = text.find(':', text.starts_with('[') ? std::min(text.find(']'), text.size()) : 0) != text.npos;
+  auto address = parse_host_port(has_port ? std::string(text) : fmt::format("{}:{}", text, url.port));
+  if (!address || url.target.find_first_of(" \r\n\t") != std::string::npos)
+    return fail(Code::bad_config, "\"{}\" is not an http://host:port or https://host:port address", whole);
+  url.host = std::move(address->host);
+  url.port = address->port;
+  return url;
 }
 
 }  // namespace hanse::net

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// Splits text that need not be a valid URL, such as a pattern or a URL to redact. net::parse_url() validates.
+// Splits a URL without validating or decoding it. Each caller decides which schemes and hosts it accepts.
 #pragma once
 
 #include <string_view>

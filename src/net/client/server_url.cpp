@@ -76,7 +76,7 @@ Result<SplitUrl> split_url(std::string_view text) {
     rest.remove_prefix(at + 1);
   }
   auto url = parse_url(std::string(scheme) + std::string(rest));
-  if (!url)
+  if (!url || url->host.find_first_of("?#") != std::string::npos)
     return fail(Code::bad_config, "\"{}\" is not an http://host:port or https://host:port address", redact_url(text));
   split.url = std::move(*url);
   split.key = key_in_target(split.url.target);

@@ -58,7 +58,7 @@ std::string encode_status_message(std::string_view text, std::size_t bytes_max =
     const auto byte = static_cast<std::uint8_t>(text[i]);
     if ((byte & 0xc0) != 0x80 && !out.ends_with(' ')) cut = out.size();
     const bool is_outer_blank = byte == ' ' && (i == 0 || i + 1 == text.size());
-    if (byte < ' ' || byte > '~' || byte == '%' || is_outer_blank) out += percent_encode(text.substr(i, 1));
+    if (byte < ' ' || byte > '~' || byte == '%' || is_outer_blank) out += percent_escape(text[i]);
     else out.push_back(text[i]);
     if (out.size() > bytes_max) return out.substr(0, cut);
   }

@@ -8,7 +8,7 @@
 namespace hanse::auth {
 
 bool is_uri_scheme(std::string_view text);
-bool is_uri(std::string_view text);            // Requires a scheme.
+bool is_uri(std::string_view text);  // Requires a scheme, and checks the characters and percent-encoding of the rest.
 bool is_uri_segment(std::string_view text);    // *pchar
 bool is_host_and_port(std::string_view text);  // An authority without a user name: "host", "host:port" or "[::1]:port".
 

@@ -20,8 +20,11 @@ class MockNode {
   MockNode(const TestOldChain& chain, std::string method) : method_(std::move(method)) {
     serve(chain, chain.blocks.size() - 1);
     server_ = net::HttpServer::start(io_, {}, [this](const net::HttpRequest& request, net::HttpReply reply) {
+                const auto calls = nlohmann::json::parse(request.body);
                 nlohmann::json responses;
-                for (const auto& call : nlohmann::json::parse(request.body)) responses.push_back(respond(call));
+                if (calls.is_object()) responses = respond(calls);
+                else
+                  for (const auto& call : calls) responses.push_back(respond(call));
                 reply({.body = responses.dump()});
               }).value();
   }
