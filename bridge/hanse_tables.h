@@ -31,7 +31,7 @@ int tables_decoder_create(tables_text label, HanseDecoder** decoder);
 /* After TABLES_INVALID, `output` has the text before the invalid sequence. */
 int tables_decoder_decode(HanseDecoder* decoder, tables_text input, bool is_last, tables_text* output);
 void tables_decoder_free(HanseDecoder* decoder);
-/* Returns "UTF-8", "gb18030" or "windows-1252". */
+/* Returns "UTF-8", "gb18030" or "windows-1252", or an empty text if the sample is ambiguous. */
 tables_text tables_guess_encoding(tables_text sample);
 
 typedef struct {

@@ -47,15 +47,29 @@ extern "C" fn tables_decoder_free(decoder: Option<Box<Decoder>>) {
     free(decoder);
 }
 
-fn guess_line(line: &[u8]) -> &'static Encoding {
+/// Returns true if each run of bytes above ASCII may be GB2312, and none is inside a Latin word, as in "Größe".
+fn may_be_gb2312(mut line: &[u8]) -> bool {
+    loop {
+        line = match line {
+            [] => return true,
+            [0..=0x7F, rest @ ..] => rest,
+            [_, _, b'a'..=b'z', ..] => return false,
+            [0xA1..=0xF7, 0xA1..=0xFE, rest @ ..] => rest,
+            _ => return false,
+        };
+    }
+}
+
+fn guess_line(line: &[u8]) -> Option<&'static Encoding> {
     let mut detector = EncodingDetector::new(Iso2022JpDetection::Deny);
     detector.feed(line, true);
     match detector.guess(None, Utf8Detection::Allow).name() {
-        "UTF-8" => UTF_8,
+        "UTF-8" => Some(UTF_8),
         // A short Western text may pass for any Latin code page, and a no-break space with a euro sign for IBM866.
+        // So may a single Chinese word.
         "windows-1250" | "windows-1252" | "windows-1254" | "windows-1257" | "windows-1258" | "ISO-8859-2"
-        | "ISO-8859-4" | "ISO-8859-13" | "IBM866" => WINDOWS_1252,
-        _ => GB18030,
+        | "ISO-8859-4" | "ISO-8859-13" | "IBM866" => (!may_be_gb2312(line)).then_some(WINDOWS_1252),
+        _ => Some(GB18030),
     }
 }
 
@@ -64,6 +78,8 @@ fn guess_line(line: &[u8]) -> &'static Encoding {
 unsafe extern "C" fn tables_guess_encoding(sample: Text) -> Text {
     let lines = sample.bytes().split(|byte| b"\r\n".contains(byte)).filter(|line| !line.is_ascii());
     let votes: Vec<_> = lines.take(200).map(guess_line).collect();
-    let count = |encoding: &&Encoding| votes.iter().filter(|vote| *vote == encoding).count();
-    Text::new([WINDOWS_1252, GB18030, UTF_8].into_iter().max_by_key(count).unwrap_or(UTF_8).name().as_bytes())
+    let count = |encoding: &&Encoding| votes.iter().filter(|vote| **vote == Some(*encoding)).count();
+    let winner = [WINDOWS_1252, GB18030, UTF_8].into_iter().max_by_key(count).unwrap_or(UTF_8);
+    let is_ambiguous = !votes.is_empty() && count(&winner) == 0;
+    Text::new(if is_ambiguous { b"" } else { winner.name().as_bytes() })
 }

@@ -85,9 +85,13 @@ Result<Encoding> choose_encoding(InputFile& file, std::string_view head, std::op
   if (const std::string unicode = detect_unicode(head); !unicode.empty()) return parse_encoding(unicode);
   const std::optional<Encoding> declared = find_declared_encoding(head);
   const std::string_view sample = TRY(read_non_ascii_sample(file));
-  const Encoding guessed = TRY(parse_encoding(from_bridge(tables_guess_encoding(to_bridge(sample)))));
+  const std::string_view guessed = from_bridge(tables_guess_encoding(to_bridge(sample)));
   // An editor that saves a file as UTF-8 leaves the declaration unchanged.
-  return guessed == Encoding::utf8 ? guessed : declared.value_or(guessed);
+  if (declared && guessed != "UTF-8") return *declared;
+  if (!guessed.empty()) return parse_encoding(guessed);
+  return fail(Code::not_supported,
+              "cannot read {}: its text may be GB18030 or Windows-1252; save it as UTF-8, or set `encoding`",
+              file.name());
 }
 
 std::optional<Format> configured_format(const ReadOptions& options) {

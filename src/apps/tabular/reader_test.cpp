@@ -70,6 +70,14 @@ TEST_F(TextFile, ReadsGb18030WhoseFirstLineIsAlsoValidUtf8) {
   EXPECT_EQ(rows_of("\xD6\xA3\xCE\xB0\n\xD5\xC5\xC8\xFD\n\xBD\xF0\xB6\xEE"), "1[郑伟]2[张三]3[金额]");
 }
 
+TEST_F(TextFile, NeverReadsAChineseWordAsWesternText) {
+  for (const std::string word : {"A\xB9\xC9", "\xA3\xA4", "\xC0\xEE", "\xBD\xE8", "B\xC0\xE0"}) {
+    const std::string rows = fmt::format("1,2026-01-02,{0},12.50\n2,2026-01-03,{0},3.00\n", word);
+    EXPECT_PRED2(contains, rows_of(rows), "may be GB18030 or Windows-1252");
+    EXPECT_PRED2(contains, rows_of("\xD0\xF2\xBA\xC5,\xC8\xD5\xC6\xDA,x,\xBD\xF0\xB6\xEE\n" + rows), "[金额]");
+  }
+}
+
 TEST_F(TextFile, ReadsUtf16WithAndWithoutAMark) {
   for (const auto content :
        {"\xFF\xFE\0N\t\0x\0y\0"sv, "\0N\t\0x\0y\0"sv, "\xFE\xFFN\0\0\t\0x\0y"sv, "N\0\0\t\0x\0y"sv}) {
