@@ -6,6 +6,7 @@ import { appendFileSync, cpSync, readFileSync, rmSync, writeFileSync } from 'nod
 import { Agent } from 'node:https';
 import { dirname, join } from 'node:path';
 import { callWith } from '../harness/access.mjs';
+import { hanse } from '../harness/chain.mjs';
 import { Machine, kBridgeHost } from '../harness/machines.mjs';
 import { startEtcd } from '../harness/site/servers.mjs';
 import { Group, Network } from '../operations/network.mjs';
@@ -113,8 +114,11 @@ function configureNode(node) {
     .replace(/^monitoring_clients = .*\n/m, '')
     .replace(/^remote_clients = .*/m, `remote_clients = open\nmonitoring_clients = ${kBridgeHost}`)
     .replace(/^(memory_budget_mb|enabled|anonymous|index) = .*\n/gm, ''));
-  appendFileSync(node.configFile, `\n[limits]\nmemory_budget_mb = ${kMemoryBudgetMb}\n[console]\nenabled = yes\nanonymous = viewer\nindex = transactions\n`);
+  appendFileSync(node.configFile, `\n[limits]\nmemory_budget_mb = ${kMemoryBudgetMb}\n[console]\nenabled = yes\nindex = transactions\n`);
 }
+
+// Lets the test read a node's console without a login. The last release does that by default, and rejects this key.
+export function openConsole(node) { appendFileSync(node.configFile, '\n[console]\nanonymous = viewer\n'); }
 
 // Creates and starts the network with `program`.
 export async function startConsortium(network, program) {
@@ -127,6 +131,7 @@ export async function startConsortium(network, program) {
   writeFileSync(network.passwordFile, 'a password for tests\n');
   for (const node of network.nodes) {
     configureNode(node);
+    if (program === hanse) openConsole(node);
     await network.issueApplicationCertificate(node.owner);
     await network.run('encryption', 'on', node.dir, '--password-file', network.passwordFile);
   }
