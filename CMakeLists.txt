@@ -2,7 +2,7 @@
 # Copyright the Hanse authors
 cmake_minimum_required(VERSION 4.4)
 project(hanse VERSION 0.5.0 LANGUAGES CXX C)
-set(prerelease -dev)   # Empty in a release.
+set(prerelease "")   # "-dev" between releases.
 
 set(CMAKE_CXX_STANDARD 23)
 set(CMAKE_CXX_STANDARD_REQUIRED ON)

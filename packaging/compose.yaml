@@ -6,7 +6,7 @@
 name: hanse
 
 x-container: &container
-  image: localhost/hanse:0.5.0-dev
+  image: localhost/hanse:0.5.0
   read_only: true
   cap_drop: [ALL]
   security_opt: ["no-new-privileges:true"]

@@ -4,6 +4,6 @@ apiVersion: v2
 name: hanse
 description: One organisation's nodes of a Hanse consortium ledger
 type: application
-version: 0.5.0-dev
-appVersion: 0.5.0-dev
+version: 0.5.0
+appVersion: 0.5.0
 kubeVersion: ">= 1.27.0-0"
