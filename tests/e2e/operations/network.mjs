@@ -47,6 +47,7 @@ export class Network {
     this.servers ??= await startServers(this.dir);
     return this.servers[name].address;
   }
+  async etcdOptions() { return ['--etcd', await this.server('etcd')]; }
   sitePort() { return freePorts(28_500, kSitePorts); }
 
   commandLine(args) { return [hanse, ...args.map(String)]; }

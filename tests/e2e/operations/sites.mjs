@@ -72,7 +72,7 @@ export const siteProcedures = {
   addStandby: {
     targets: network => sites(network).filter(node => !node.standby),
     run: async (network, node) =>
-      network.runWithKill('site', 'add', 'standby', node.dir, '--etcd', await network.server('etcd'), '--site-port', await network.sitePort()),
+      network.runWithKill('site', 'add', 'standby', node.dir, ...await network.etcdOptions(), '--site-port', await network.sitePort()),
   },
   removeStandby: {
     targets: pairs,

@@ -51,6 +51,9 @@ export class Consortium extends Network {
 
   get loads() { return [...super.loads, this.tokenLoad].filter(Boolean); }
 
+  // etcd is on the bridge between the machines, and has no TLS.
+  async etcdOptions() { return [...await super.etcdOptions(), '--etcd-ca', 'none']; }
+
   // A command runs on the machine of the first organisation whose directory it names.
   commandLine(args) {
     const argv = args.map(String);
