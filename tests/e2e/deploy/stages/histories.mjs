@@ -139,7 +139,8 @@ const kChanges = {
 const statusWith = async (host, key) =>
   (await postJson(await host.url(8545), requestFor('eth_blockNumber'), { headers: { authorization: `Bearer ${key}` } })).status;
 
-const wipe = host => host.run(`systemctl disable --now $(ls /etc/systemd/system | grep '^hanse@') 2>&1
+// The host of a deleted standby has no unit left.
+const wipe = host => host.run(`find /etc/systemd/system -maxdepth 1 -name 'hanse@*' -printf '%f\\n' | xargs -r systemctl disable --now 2>&1
   rm -rf /opt/hanse /var/lib/hanse /etc/systemd/system/hanse@*; systemctl daemon-reload`);
 
 async function stopSealer(history) {
