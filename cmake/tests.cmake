@@ -59,6 +59,7 @@ hanse_simulation(quick needed_clock --whole --standbys --seed 9938)   # every qu
 hanse_simulation(quick removed_behind --whole --seed 7969)   # a group stalls after a removal
 hanse_simulation(quick old_statuses --whole --seed 43020)   # a site sends them again and again
 hanse_simulation(quick observers_backlog --consensus rpbft --seed 34795)   # which no sealer knows
+hanse_simulation(quick recovered_head --lost-quorum --seed 30207117)   # a recovered sealer reports before it appends
 hanse_simulation(all seeds --seeds 3000 --twice-every 50)
 hanse_simulation(all seven --seeds 500 --nodes 7)
 hanse_simulation(all byzantine --byzantine-only --seeds 2500 --all-probes)

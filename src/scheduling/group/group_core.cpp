@@ -455,9 +455,11 @@ void GroupCore::Parts::spread_status(Effects& effects) {
 }
 
 void GroupCore::Parts::send_status(std::optional<NodeId> to, Effects& effects) {
-  effects.push_back(SendPeer{
-      to, SyncStatus{appended, appended_header, replica->epoch(), replica->view(), now - overshoot, is_silent(),
-                     first_whole, Features::known().bits, empty_blocks.recovery.last(), startup.is_pending(), voted}});
+  // A sealer that lost its disk votes again once it has decided the blocks that it voted for, before it appends them.
+  const BlockNumber highest = std::max(voted, replica->decided().number);
+  effects.push_back(SendPeer{to, SyncStatus{appended, appended_header, replica->epoch(), replica->view(),
+                                            now - overshoot, is_silent(), first_whole, Features::known().bits,
+                                            empty_blocks.recovery.last(), startup.is_pending(), highest}});
   if (const auto question = replica->question()) effects.push_back(SendPeer{to, StandingRequest{*question}});
 }
 
