@@ -52,6 +52,7 @@ class Pbft final : public Replica {
   NodeIndex leader(BlockNumber number) const override;
   bool has_fixed_leader() const override { return false; }
   BlockNumber prepared() const override;
+  BlockNumber last_possibly_final() const override;
   bool undecided_in_flight() const override { return next_free() > decided_.number + 1; }
 
  private:

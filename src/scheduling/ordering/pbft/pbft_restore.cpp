@@ -113,6 +113,14 @@ BlockNumber Pbft::awaited_block() const {
   return number ? *number + 1 : 0;
 }
 
+// A view proposes again every block that may be final. The other claims may never be decided, so they stop counting.
+BlockNumber Pbft::last_possibly_final() const {
+  if (!earlier_life_ || earlier_life_->epoch != epoch()) return decided_.number;
+  BlockNumber claimed = earlier_life_->number;
+  if (in_view_ && plan_) claimed = std::min(claimed, plan_->first_fresh() - 1);
+  return std::max(decided_.number, claimed);
+}
+
 void Pbft::on_standing(const NodeId& from, std::uint64_t question, Epoch of, BlockNumber decided, View view) {
   const auto index = sealers_.index_of(from);
   if (lost_ && index && question == lost_->question() && of == epoch()) lost_->answered(*index, decided, view);
