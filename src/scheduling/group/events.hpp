@@ -32,7 +32,7 @@ struct SyncStatus {                 // sent on connect, on each decision and fro
   std::uint64_t supported_features = 0;  // as in PeerHead
   BlockNumber recovery_block = 0;        // It votes for empty blocks up to this one (recovery_blocks.hpp).
   bool is_starting = false;              // It has not passed its startup check (startup_check.hpp).
-  BlockNumber voted = 0;                 // The highest block for which it has sent a commit vote (head_check.hpp).
+  BlockNumber voted = 0;                 // The highest block that it decided or may have voted for (head_check.hpp).
   static void fields(auto& self, auto&& field) {
     field(1, self.number), field(2, self.header), field(3, self.epoch), field(4, self.view);
     field(5, self.clock_ms), field(6, self.silent), field(7, self.first_whole), field(8, self.supported_features);

@@ -125,7 +125,7 @@ class Replica {
   virtual bool has_fixed_leader() const = 0;  // If false, every sealer gets a turn to propose.
   // Returns the highest number up to which only Commits are missing.
   virtual BlockNumber prepared() const { return decided_.number; }
-  // Returns the highest number that may have become final with a vote that the replica has lost, or a decided number.
+  // Returns the last decided number, or a higher one that may have become final with a vote that the replica lost.
   virtual BlockNumber last_possibly_final() const { return decided_.number; }
   // Describes a sealer's fault that this consensus kind does not tolerate, if one was seen.
   virtual std::string misconduct() const { return {}; }
