@@ -109,6 +109,7 @@ struct GroupCore::Parts {
   bool seal();
   bool others_pause() const;
   void update_time();
+  BlockNumber highest_voted() const { return std::max(voted, replica->last_possibly_final()); }
   void report_own_vote();
   bool seal_empty_block();
   std::optional<TimeMs> recovery_block_due_since() const;

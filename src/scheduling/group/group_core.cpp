@@ -89,7 +89,7 @@ void GroupCore::Parts::update_time() {
 // A sealer that has lost the record of its votes, or whose database may be an old copy, cannot vouch for its head.
 void GroupCore::Parts::report_own_vote() {
   if (replica->condition() != ordering::Condition::votes_lost && !startup.is_pending())
-    head_check.add_report(self, {std::max(voted, replica->last_possibly_final())}, appended, now);
+    head_check.add_report(self, {highest_voted()}, appended, now);
 }
 
 void GroupCore::Parts::gossip(std::vector<Hash> hashes, Effects& effects) const {
@@ -455,10 +455,9 @@ void GroupCore::Parts::spread_status(Effects& effects) {
 }
 
 void GroupCore::Parts::send_status(std::optional<NodeId> to, Effects& effects) {
-  const BlockNumber highest = std::max(voted, replica->last_possibly_final());
   effects.push_back(SendPeer{to, SyncStatus{appended, appended_header, replica->epoch(), replica->view(),
                                             now - overshoot, is_silent(), first_whole, Features::known().bits,
-                                            empty_blocks.recovery.last(), startup.is_pending(), highest}});
+                                            empty_blocks.recovery.last(), startup.is_pending(), highest_voted()}});
   if (const auto question = replica->question()) effects.push_back(SendPeer{to, StandingRequest{*question}});
 }
 

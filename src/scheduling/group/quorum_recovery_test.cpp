@@ -26,7 +26,7 @@ std::vector<ordering::Statement> make_statements(Cluster& cluster) {
   for (const std::size_t i : kOthers) {
     auto promise = ordering::promise_of(replica_start(cluster[i].restored), lost, std::nullopt);
     EXPECT_TRUE(promise) << promise.error().text;
-    write(cluster[i], *promise->record);
+    if (promise->record) write(cluster[i], *promise->record);
     cluster.boot(i);
     out.push_back(std::move(promise->statement));
   }
@@ -69,6 +69,34 @@ TEST(QuorumRecovery, AGroupGoesOnAfterHalfOfItLostItsDisks) {
   cluster.submit(1, {transfer(5)});
   cluster.tick(20'000);
   EXPECT_GT(cluster[3].core->status().decided, before);
+}
+
+TEST(QuorumRecovery, RecoveredRaftSealersConfirmNoHeadBeforeTheyHaveTheSurvivingLog) {
+  Cluster cluster(4);
+  choose_consensus(cluster.config().features, ConsensusKind::raft);
+  for (std::size_t i = 0; i < 4; ++i) {
+    cluster[i].restored.config = cluster.config();
+    cluster.boot(i);
+  }
+  cluster.tick(100);
+  cluster.submit(0, {transfer(1)});
+  cluster.tick(500);
+  for (const std::size_t i : kLost) cluster.lose_disk(i);
+  cluster.tick(20'000);
+  const auto statements = make_statements(cluster);
+
+  for (const std::size_t i : kOthers) cluster[i].away = true;
+  for (const std::size_t i : kLost) take(cluster, i, statements);
+  cluster.tick(20'000);
+  for (const std::size_t i : kLost) {
+    ASSERT_EQ(cluster[i].core->status().condition, Condition::voting) << i;
+    EXPECT_FALSE(cluster[i].core->status().head_age.is_current()) << i;
+  }
+
+  for (const std::size_t i : kOthers) cluster[i].away = false;
+  cluster.tick(20'000);
+  for (std::size_t i = 0; i < 4; ++i)
+    EXPECT_LT(cluster[i].core->status().head_age.quorum_ms.value_or(20'000), 5'000) << i;
 }
 
 }  // namespace

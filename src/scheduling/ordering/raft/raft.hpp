@@ -40,6 +40,7 @@ class Raft final : public Replica {
   bool has_fixed_leader() const override { return true; }
   std::string misconduct() const override { return misconduct_; }
   bool undecided_in_flight() const override { return received() > decided_.number; }
+  BlockNumber last_possibly_final() const override;
   LogEnd log_end() const;
 
  private:

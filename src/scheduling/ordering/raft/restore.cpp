@@ -105,6 +105,9 @@ void Raft::recover_if(Effects& effects) {
                                      point.successor ? "based on the other sealers' statements" : "after a restore")});
 }
 
+// Until a recovered replica has adopted the successor's log, that log may hold final blocks that it has not seen.
+BlockNumber Raft::last_possibly_final() const { return decided_.number + (successor_ ? 1 : 0); }
+
 // Its vote in this term may be spent, and is recorded as one for itself.
 void Raft::vote_again_if(Effects& effects) {
   const auto term = term_min();
