@@ -75,6 +75,7 @@ export const lostDisk = {
     await book.step(5, names);
     await net.assertRecovered();
     await loseDatabases(net, [net.victim]);
+    net.delete(net.victim.dir, 'groups/group0/data.initialised');
     for (const group of net.groups) await book.step(4, { 'node0/groups/group0': `${net.victim.dir}/groups/${group}` });
     await book.step(5, names);
   },
