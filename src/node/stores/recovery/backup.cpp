@@ -6,6 +6,7 @@
 #include <sys/mman.h>
 #include <unistd.h>
 
+#include <algorithm>
 #include <cerrno>
 #include <cstring>
 #include <filesystem>
@@ -184,6 +185,12 @@ Result<BackedUpGroups> write_backup(const NodeConfig& config, const std::string&
                                     const BackUpMore& more, const OnProgress& on_progress) {
   std::error_code error;
   if (!can_fill(to)) return fail(Code::bad_config, "{} already exists; use a new or empty directory", to);
+  const fs::path destination = fs::weakly_canonical(fs::absolute(to, error), error);
+  for (const GroupFolder& group : config.groups)
+    if (const fs::path data = fs::canonical(group.data_folder, error);
+        !error && std::ranges::mismatch(data, destination).in1 == data.end())
+      return fail(Code::bad_config, "{} is inside the database {}, and would be lost with it; use another disk", to,
+                  group.data_folder);
   auto operation = TRY(PendingOperation::begin(
       config.folder, "backup", fmt::format("hanse backup {} {}", config.folder, fs::absolute(to, error).string())));
   const auto lock = TRY(lock_destination(to));

@@ -159,6 +159,15 @@ TEST(Backup, ThatIsNotWholeIsRefusedByTheNameOfTheFile) {
   EXPECT_NE(refusal(node.back_up()).find("already exists"), std::string::npos);
 }
 
+TEST(Backup, RejectsADestinationInsideADatabase) {
+  const Node node;
+  fs::create_directory_symlink(node.path("data"), node.path("link"));
+  for (const char* name : {"data/backup", "data/new/../backup/", "link/backup"})
+    EXPECT_TRUE(refusal(write_backup(node.config, node.path(name), copy_closed_store)).contains("inside the database"));
+  EXPECT_FALSE(fs::exists(node.path("data/backup")));
+  EXPECT_TRUE(write_backup(node.config, node.path("data-backup"), copy_closed_store));
+}
+
 TEST(CopyRequest, IsAnsweredByTheNodeOrSaysWhyNot) {
   const Node node;
   const auto store = *node.open();
