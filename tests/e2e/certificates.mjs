@@ -37,6 +37,8 @@ async function expiresAndIsRenewed(chain, load) {
   await until('node3 stops', 20_000, () => !chain.status()[3].running);
   chain.run('chain', 'start', chain.dir);
   await until('the others refuse it', 20_000, async () => await refused(chain, 0, 'certificate') > before);
+  const ofPeer = run(hanse, 'doctor', join(chain.dir, 'node0')).text;
+  assert(/member_away: group0: .* not voting/.test(ofPeer), `hanse doctor on a peer: ${ofPeer}`);
   const doctor = run(hanse, 'doctor', folder), command = doctor.text.match(/fix: hanse (certificate renew \S+)/);
   assert(doctor.status === 1 && command, `hanse doctor: ${doctor.text}`);
   chain.run(...command[1].split(' '));

@@ -62,7 +62,9 @@ void look_at_group_key(const node::GroupFolder& group, const Result<Genesis>& ge
   if (!key && encryption::is_encrypted_pem(read_text_file(group.key_file).value_or("")))
     return out.push_back({true, "key", key.error().text, "run `hanse encryption status` for details"});
   if (!key)
-    return out.push_back({true, "key", key.error().text, "restore node.key; the node's identity depends on it"});
+    return out.push_back({true, "key", key.error().text,
+                          "restore node.key; the node's identity depends on it. If the database is missing too, do "
+                          "not start the node yet; see docs/operate/runbooks/recovery.md#lost-disk"});
   const std::string id = to_hex(key->public_key);
   const auto writer = node::read_store_owner(group.data_folder).value_or(std::nullopt);
   const bool has_run = writer && *writer == id;  // what it is in the group it finds out by itself
@@ -133,8 +135,8 @@ Finding unreadable_store(const Error& error) {
     return {true, "data", error.text, "fix the cause; this error does not mean that the database is damaged",
             runbook_for("health")};
   return {true, "data", error.text,
-          "start the node to download the blocks again, but only if a quorum of other sealers is running with intact "
-          "data; otherwise restore a backup, or on TiKV run `hanse storage rebuild-journal`"};
+          "start the node, which repairs the database from other members. Restore a backup, or on TiKV run `hanse "
+          "storage rebuild-journal`, only if the node then asks for it"};
 }
 
 bool is_read_soon(const std::string& data) {

@@ -22,8 +22,10 @@
 #include "admin/process/node_problems.hpp"
 #include "admin/site/site_standby.hpp"
 #include "base/display/name_list.hpp"
+#include "base/hex.hpp"
 #include "net/address.hpp"
 #include "node/config/group_status.hpp"
+#include "node/stores/closed_group.hpp"
 #include "protocol/release_window.hpp"
 #include "server/standby/stale_access.hpp"
 
@@ -93,6 +95,26 @@ void ask_health(const node::NodeConfig& config, Findings& out) {
                      runbook_for(one)});
 }
 
+// A sealer's port may be open although the sealer is rejected or cannot vote. Observers need not reach every sealer.
+void look_at_sealers(const node::NodeConfig& config, Findings& out) {
+  const auto url = native_url(config);
+  for (const node::GroupFolder& group : config.groups) {
+    if (!url || !runs_group(config, group.id)) continue;
+    const auto members = ask_members(*url, group.id);
+    const auto own = node::identity_of(group, group.genesis_file);
+    if (!members || !own) continue;  // ask_health() still reports a lost quorum.
+    if (!std::ranges::contains(members->sealers, own->key.public_key, &Sealer::node)) continue;
+    std::vector<std::string> away;
+    for (const Sealer& sealer : members->sealers)
+      if (sealer.node != own->key.public_key && !members->answering.contains(sealer.node))
+        away.push_back(to_hex(sealer.node).substr(0, 16));
+    if (!away.empty())
+      out.push_back({false, "member_away",
+                     fmt::format("{}: these sealers are not connected or not voting: {}", group.id, some_of(away)),
+                     "run `hanse doctor` on them, and do not stop another sealer meanwhile", runbook_for("peer")});
+  }
+}
+
 // Those that two keys of one node name.
 void look_at_collisions(const std::vector<ListenPort>& ports, Findings& out) {
   for (auto one = ports.begin(); one != ports.end(); ++one)
@@ -127,7 +149,8 @@ void look_at_ports(const Patient& node, Findings& out) {
                      "check the node's log, then restart the node", runbook_for("health")});
     else
       out.push_back({true, "port", fmt::format("cannot listen on {}: {}", at, problem),
-                     fmt::format("stop the process using the port (ss -ltnp 'sport = :{}') or change the port in {}",
+                     fmt::format("stop the process using the port (ss -ltnp 'sport = :{}'). Unless it is a copy of "
+                                 "this node, you can instead change the port in {}",
                                  port.number, i < of_config ? "config.ini" : "fabric.ini")});
   }
   if (node.pid) ask_health(node.config, out);
@@ -154,6 +177,7 @@ void look_at_peers(const Patient& node, Findings& out) {
     out.push_back({false, "peer", fmt::format("cannot reach {}: {}", some_of(peers), problem),
                    peers.size() == 1 ? "check that the peer is running and that no firewall blocks its TCP port"
                                      : "check that the peers are running and that no firewall blocks their TCP ports"});
+  if (node.pid && unreachable.empty() && node.stopped_peers.empty()) look_at_sealers(node.config, out);
 }
 
 // The native port reports FISCO BCOS's version number, but Hanse's commit.

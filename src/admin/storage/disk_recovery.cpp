@@ -160,7 +160,9 @@ Result<node::SignedStatement> collect_statement(const RecoveryRequest& options, 
   const auto node = TRY(lock_stopped_node(options.folder, notify));
   const auto group = TRY(group_of(node, options.group));
   if (!may_write_statement(options.to, node.config, group))
-    return fail(Code::bad_config, "{} already exists; choose another file", options.to);
+    return fail(Code::bad_config,
+                "{} already exists, and is not this node's statement for group {}; choose another file", options.to,
+                group.id);
   // The members on other machines may have anything that this node lacks, so only its own copies count.
   LedgerCopies copies = find_ledger_copies(node.config, group);
   std::erase_if(copies, [](const LedgerCopy& copy) { return !copy.is_own && copy.kind != LedgerCopy::Kind::database; });

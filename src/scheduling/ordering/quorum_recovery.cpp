@@ -76,7 +76,8 @@ Result<void> check_may_state(const Start& start, std::span<const LostLog> lost) 
     return fail(Code::not_found, "this node is not a sealer, so its statement is not needed");
   if (silent || is_lost(lost, start.self))
     return fail(Code::bad_config,
-                "this node {}, so it cannot create a statement; give it the other sealers' statements instead",
+                "this node {}, so it cannot create a statement; give it the other sealers' statements instead. If no "
+                "sealer has its votes, see docs/operate/runbooks/recovery.md#all-databases-lost",
                 silent ? "has no record of its votes" : "is listed as having lost its log");
   return {};
 }

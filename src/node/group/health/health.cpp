@@ -171,7 +171,7 @@ void check_key(const HealthInputs& facts, std::vector<Problem>& out) {
       out.push_back({ProblemKind::misconduct, Severity::error,
                      fmt::format("{} has a different block {}", name_of(peer.node, facts.network), peer.number),
                      "stop sending transactions and compare that block on all members; see "
-                     "docs/concepts/security-model.md#stale-copies"});
+                     "docs/operate/newest-history.md#the-history-has-forked"});
   for (const auto& [node, where] : facts.network.two_processes) {
     if (node == facts.self)
       out.push_back({ProblemKind::duplicate_key, Severity::error, "another process is using this node's key: " + where,
@@ -314,7 +314,7 @@ Health evaluate_health(const HealthInputs& facts) {
     out.problems.push_back(
         {ProblemKind::votes_lost, Severity::warning,
          "this node is non-voting because it has lost the record of its votes",
-         voters.weight < voters.quorum ? kTooManySilent
+         voters.weight < voters.quorum ? fix_of_quorum(facts, voters)
          : consensus_of(facts.config) == ConsensusKind::raft
              ? "wait: voting resumes once this node has caught up and a new leader is elected"
              : "wait: voting resumes after about 16 more blocks. If the group is idle and some sealers run an older "

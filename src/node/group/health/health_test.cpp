@@ -176,6 +176,15 @@ TEST(Health, WhoIsConnectedAndSilentDoesNotCount) {
   EXPECT_TRUE(one.evaluated().ready) << "the others decide";
 }
 
+TEST(Health, AdvisesNoManualRecoveryWhileASealerIsOnlyDisconnected) {
+  Facts one;
+  one.core.condition = group::Condition::votes_lost;
+  one.lose(4);
+  ASSERT_EQ(one.found(), "no_quorum votes_lost");
+  for (const port::Problem& problem : one.evaluated().problems)
+    EXPECT_TRUE(problem.fix.starts_with("start the disconnected nodes")) << problem.fix;
+}
+
 TEST(Health, WeightsDecideNotHeads) {
   Facts one;
   one.config.sealers[3].weight = 10;

@@ -63,9 +63,10 @@ Result<std::vector<ordering::LostLog>> parse_lost(const GroupConfig& config, con
   }
   switch (ordering::loss_of(config, lost)) {
     case ordering::Loss::tolerated:
-      return fail(Code::bad_config,
-                  "no recovery is needed: the intact sealers form a quorum; start all nodes, and the rest will resume "
-                  "voting automatically");
+      return fail(
+          Code::bad_config,
+          "the sealers that are not listed as lost form a quorum. If more have lost their databases, add --lost "
+          "for each. Otherwise start all nodes, and the rest will resume voting automatically");
     case ordering::Loss::recoverable:
       return lost;
     case ordering::Loss::of_blocks:

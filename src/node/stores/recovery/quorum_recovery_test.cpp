@@ -168,7 +168,7 @@ TEST_F(QuorumRecovery, RefusesToStateWhatHelpsNobody) {
   const auto made = [&](std::size_t i, const StatementRequest& request) {
     return refusal(make_statement(configs[i], group(i), request));
   };
-  EXPECT_NE(made(0, {.lost = {names[0]}}).find("resume voting automatically"), std::string::npos);
+  EXPECT_NE(made(0, {.lost = {names[0]}}).find("add --lost for each"), std::string::npos);
   EXPECT_NE(made(0, {.lost = {names[0], names[0]}}).find("listed twice"), std::string::npos);
   EXPECT_NE(made(0, {.lost = {names[0], "0123"}}).find("matches no sealer"), std::string::npos);
   EXPECT_NE(made(0, {.lost = {names[0], names[1].substr(0, 20)}}).find("is incomplete"), std::string::npos);
