@@ -31,6 +31,7 @@ export class GroupLoad extends Load {
   usesWasm = true;
   #key = new ethers.SigningKey(randomBytes(32));
   #counterAddresses = [];
+  #chainId;
 
   constructor(group) {
     super();
@@ -48,7 +49,8 @@ export class GroupLoad extends Load {
     const count = this.acknowledged.length;
     const turn = this.usesWasm ? count % (counters.length + 2) : counters.length + count % 2;
     const blockLimit = await node.call('getBlockNumber', this.group) + 500;
-    const { hash, encoded } = signNative(this.#key, { blockLimit, group: this.group.id, nonce: randomUUID(), ...this.#payload(turn) });
+    const chain = this.#chainId ??= (await node.call('getGroupInfo', this.group)).chainID;
+    const { hash, encoded } = signNative(this.#key, { blockLimit, chain, group: this.group.id, nonce: randomUUID(), ...this.#payload(turn) });
     const { blockNumber, status, contractAddress, output } = await node.call('sendTransaction', this.group, encoded, false);
     assert(blockNumber > 0, `${hash} is in no block`);
     if (counters[turn]) {
