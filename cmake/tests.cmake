@@ -61,6 +61,7 @@ hanse_simulation(quick old_statuses --whole --seed 43020)   # a site sends them 
 hanse_simulation(quick observers_backlog --consensus rpbft --seed 34795)   # which no sealer knows
 hanse_simulation(quick recovered_head --lost-quorum --seed 30207117)   # a recovered sealer reports before it appends
 hanse_simulation(quick forgotten_commit --lost-quorum --seed 30208968)   # a final block survives only as a claim
+hanse_simulation(quick forged_clock --seed 755982635)   # a report seems millions of years old
 hanse_simulation(all seeds --seeds 3000 --twice-every 50)
 hanse_simulation(all seven --seeds 500 --nodes 7)
 hanse_simulation(all byzantine --byzantine-only --seeds 2500 --all-probes)
