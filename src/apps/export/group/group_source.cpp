@@ -13,6 +13,8 @@
 
 namespace hanse::exporter {
 
+net::ServerUrl GroupSourceOptions::server() const { return net::with_environment({url, credentials}); }
+
 Result<GroupSourceOptions> read_group_source_options(ConfigFile& file, const std::string& directory) {
   const auto invalid = [&](std::string_view key, std::string_view text) {
     return std::unexpected(file.error_at("source", key, text));

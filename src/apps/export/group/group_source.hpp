@@ -20,7 +20,8 @@ struct GroupSourceOptions {
   std::string genesis;                          // If set, the archive must belong to this genesis file.
   std::vector<std::string> fallback_urls = {};  // Those after the first in [source] url. A source reads only `url`.
 
-  net::ServerUrl server() const { return {url, credentials}; }
+  // Looks for a local owner's token at each call, because another process may take over the port.
+  net::ServerUrl server() const;
 };
 
 // Reads [source], whose paths are relative to `directory`. Errors: bad_config.

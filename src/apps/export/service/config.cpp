@@ -67,11 +67,11 @@ void override_node(GroupSourceOptions& options, bool has_configured_url, const S
     configured.server_name.clear();
   }
   net::ServerUrl server = net::with_defaults({options.url, node.credentials}, configured);
-  options.credentials = net::with_environment(std::move(server)).credentials;
+  options.credentials = net::with_defaults(std::move(server), net::credentials_in_environment()).credentials;
   if (has_configured_url && node.url.empty()) options.credentials.source = net::CredentialSource::config_file;
 }
 
-// Each node gets its own credentials, because a default such as a local owner's token depends on the URL.
+// Each node gets its own credentials, because the defaults depend on the URL.
 Result<std::vector<FallbackNode>> fallback_nodes(const GroupSourceOptions& configured, const SourceOverride& node) {
   std::vector<FallbackNode> nodes;
   for (const std::string& url : configured.fallback_urls) {
