@@ -11,7 +11,7 @@ constexpr std::string_view kSections[] = {"", "a", "chain", "p2p"};
 
 // The entries of these sections, as text of one form.
 std::string text_of(hanse::ConfigFile& file) {
-  std::string text = "#\n";  // the first bytes of a file say how it is encoded
+  std::string text = std::string(64, '#') + "\n";  // The encoding is detected from this many bytes.
   for (const std::string_view section : kSections) {
     if (!section.empty()) text += fmt::format("[{}]\n", section);
     for (const std::string& key : file.keys(section)) {
