@@ -16,6 +16,7 @@
 #include "codec/abi.hpp"
 #include "node/queries/node_service.hpp"
 #include "node/runtime/threads.hpp"
+#include "os/poll_until.hpp"
 #include "protocol/system_contracts.hpp"
 #include "storage/kv/rocksdb/held_compactions.hpp"
 
@@ -478,17 +479,22 @@ TEST(GroupHost, AFullPoolRefusesAClientBeforeItsTransactionIsLookedAt) {
 }
 
 TEST(GroupHost, ANodeThatWasRemovedTakesNoTransactions) {
+  std::promise<Result<port::TransactionView>> waited;  // A cluster that stops answers its waiters.
   Cluster cluster(4);
   cluster.config().features = Features::newest();
   cluster.start();
   const EncodedTransaction early = cluster.transfer(5);
   const auto queued = cluster.ask(3, port::SubmitTransaction{early});
   ASSERT_TRUE(queued) << "it waits for the nonces before it";
-  std::promise<Result<port::TransactionView>> waited;
   cluster.service(3).handle(port::WaitReceipt{*queued, 60'000},
                             [&](auto answer) { waited.set_value(std::move(answer)); });
 
-  const auto removal = cluster.ask(0, port::SubmitTransaction{cluster.removal(0, 3)});
+  // The removal counts as an outage until node 0 has heard from its peers.
+  Result<Hash> removal = Hash{};
+  poll_until(std::chrono::seconds(20), [&] {
+    removal = cluster.ask(0, port::SubmitTransaction{cluster.removal(0, 3)});
+    return removal.has_value();
+  });
   ASSERT_TRUE(removal) << removal.error().text;
   const auto removed = cluster.ask(3, port::WaitReceipt{*removal, 20'000});
   ASSERT_TRUE(removed) << removed.error().text;
