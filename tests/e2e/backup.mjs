@@ -3,7 +3,7 @@
 // Copyright the Hanse authors
 // One backup restores a whole node: a group, a Fabric channel, the policy, the audit log, the console and a CA. The schedule, the
 // rotation and the restore survive being killed (docs/operate/backup-and-archive.md).
-//   --stages schedule,stale,kills
+//   --stages schedule,stale,keys,kills
 //   --stride 1          kill at every Nth system call
 //   --syscalls rename,unlink,mkdir
 import assert from 'node:assert/strict';
@@ -111,6 +111,22 @@ async function stale(chain) {
   await until('a backup is verified', 120_000, () => verifiedIn(directory).length > 0);
 }
 
+// A node from release 0.4.0 has no recovery certificate.
+async function keys(chain) {
+  const node = join(chain.dir, 'node0'), directory = beside(chain, 'backups');
+  rmSync(join(node, 'conf/recovery.crt'));
+  mkdirSync(directory);
+  appendFileSync(join(node, 'config.ini'), `\n[backup]\ndirectory = ${directory}\n`);
+  chain.start();
+  await until('the schedule continues', 120_000, async () => /hanse_backups\S* 1/.test(await page(chain, 'metrics')));
+  chain.stop();
+  const incomplete = /INCOMPLETE: the backup lacks the private keys/;
+  expectOutput(1, incomplete, 'backup', node, beside(chain, 'single'));
+  expectOutput(1, incomplete, 'backup', node, directory, '--keep', '2');
+  assert.equal(verifiedIn(directory).length, 2);
+  chain.run('backup', node, beside(chain, 'whole'), '--with-keys');
+}
+
 async function kills(chain) {
   const node = join(chain.dir, 'node0'), directory = beside(chain, 'backups'), saved = beside(chain, 'saved');
   const options = { stride: option('stride', 1), syscalls: option('syscalls', 'rename,unlink,mkdir').split(',') };
@@ -149,7 +165,7 @@ async function kills(chain) {
   console.log(`${rotations} kills of a rotation, ${restores} of a restore`);
 }
 
-const stages = { schedule, stale, kills };
+const stages = { schedule, stale, keys, kills };
 const chosen = selectStages(Object.keys(stages));
 if (chosen.includes('kills')) await requireStrace();
 for (const name of chosen) await accept(`backup, ${name}`, { nodes: name === 'stale' ? 4 : 1, args: ['--console', 'admin'] }, stages[name]);

@@ -37,6 +37,10 @@ Result<void> back_up_rest(const node::NodeConfig& config, const std::string& to,
   out.parts.emplace_back("configuration");
   if (std::ranges::count(writer.left_out(), LeftOutFile::Reason::secret, &LeftOutFile::reason) == 0)
     out.parts.emplace_back("private keys");
+  else
+    report.keys.omit(
+        "the backup lacks the private keys, because the node has no conf/recovery.crt; see "
+        "docs/operate/backup-and-archive.md#the-recovery-key");
   out.has_policy = TRY(back_up_policy(config, writer));
   out.audit_logs = TRY(back_up_audit_logs(config.folder, writer));
   if (TRY(back_up_console(config, writer))) out.parts.emplace_back("console data");

@@ -19,6 +19,7 @@ struct BackupOptions {
 struct BackupReport {
   node::BackedUp contents;
   Verdict verdict;  // Omits what is lost or unreadable, and each group in which the running node is stale.
+  Verdict keys;     // Omits the private keys if nothing could protect them. A rotation keeps such a backup.
 };
 
 struct RestoreReport {

@@ -91,6 +91,8 @@ Result<Answer> run_backup(const std::string& node_folder, const std::string& to,
   Answer answer = render_backup(written.report.contents, written.path, "backed up", written.deleted);
   if (keep) answer.text += written.path + "  passed its drill\n";
   answer.verdict = written.report.verdict;
+  // A schedule repeats a failed backup early, which would push the older backups out of the series.
+  if (!options.is_scheduled) answer.verdict->add(written.report.keys);
   return answer;
 }
 

@@ -2,7 +2,7 @@
 // Copyright the Hanse authors
 // A move from an Ethereum chain, retention, records of revocations, and backups of whole nodes.
 import assert from 'node:assert/strict';
-import { appendFileSync, cpSync, mkdirSync, readdirSync, rmSync, symlinkSync } from 'node:fs';
+import { appendFileSync, cpSync, existsSync, mkdirSync, readdirSync, rmSync, symlinkSync } from 'node:fs';
 import { validators } from '../../e2e/ethereum-migration/old-network.mjs';
 import { withProbe } from '../../e2e/fabric/probed.mjs';
 import { accounts, ethers, get, rpc, until } from '../../e2e/harness/chain.mjs';
@@ -152,7 +152,7 @@ const wholeNode = {
     assert.match(run(`console ${kNode} users`), /ann/);
     assert.match(run(`console ${kNode} ca-identities`), /admin/);
     await until('the channel is ready', kTimeoutMs, async () => (await get(`${kNodeConsole}/readyz?channel=mychannel`)).status === 200);
-    run(`backup ${kNode} backups --keep 2`);
+    run(`backup ${kNode} backups --keep 2`, { status: existsSync(`${kNode}/conf/recovery.crt`) ? 0 : 1 });
     assert.equal(listBackups()[0], stored[1], 'the series of backups was not continued');
     run('chain stop whole');
   },
