@@ -68,6 +68,8 @@ Result<ConfigFile> ConfigFile::parse(std::string_view saved, std::string name) {
     const std::string_view line = trim_invisible(text.substr(0, end));
     text.remove_prefix(std::min(end + 1, text.size()));
     if (line.empty() || line.front() == '#' || line.front() == ';') continue;
+    if (line.contains('\0'))  // It would cut a path short, and a rewritten file could pass for UTF-16.
+      return fail(Code::bad_config, "{}:{}: the line contains a NUL; the file is damaged or not UTF-8", name, number);
     if (line.front() == '[') {
       if (line.back() != ']' || trim_invisible(line.substr(1, line.size() - 2)).empty())
         return fail(Code::bad_config, "{}:{}: invalid section header; expected [name]", name, number);

@@ -59,5 +59,15 @@ TEST(ConfigFile, TakesWhatOtherProgramsWrite) {
   EXPECT_FALSE(file->flag_or("a", "off", true).value());
 }
 
+TEST(ConfigFile, RejectsANulAnywhereInASetting) {
+  const std::string comment = "# A file of this length is not taken for UTF-16.\n",
+                    settings = "[a]\npath = conf/ca.crt";
+  for (std::size_t at = 0; at <= settings.size(); ++at) {
+    const auto file = ConfigFile::parse(comment + std::string(settings).insert(at, 1, '\0'), "node.ini");
+    ASSERT_FALSE(file) << at;
+    EXPECT_TRUE(file.error().text.contains("NUL")) << file.error().text;
+  }
+}
+
 }  // namespace
 }  // namespace hanse
